@@ -3,7 +3,7 @@ package io.chronik.cli;
 import io.chronik.commands.client.CommandGroup;
 import io.chronik.commands.output.HelpOption;
 import io.chronik.commands.output.Terminal;
-import io.chronik.commands.output.Version;
+import io.chronik.commands.output.BuildVersion;
 import io.chronik.host.startup.ReachedCaps;
 import java.io.PrintWriter;
 import java.text.DecimalFormatSymbols;
@@ -118,7 +118,7 @@ public final class Chronik implements Callable<Integer> {
         Optional.ofNullable(line.getSubcommands().get(Commands.HELP))
                 .ifPresent(help -> help.getCommandSpec().usageMessage().hidden(false));
         if (!one) line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandsByTask());
-        line.getCommandSpec().version("chronik " + Version.withCommit());
+        line.getCommandSpec().version("chronik " + BuildVersion.withCommit());
         ErrorReporter errors = new ErrorReporter();
         return line.setExecutionExceptionHandler(errors)
                 .setParameterExceptionHandler(errors)

@@ -43,7 +43,7 @@ final class Commands {
         commands.put("transactions", () -> new io.chronik.cli.transaction.TransactionCommand());
 
         commands = addTask(tasks, "Protect and move data");
-        commands.put("link", () -> new io.chronik.cli.link.LinkCommand());
+        commands.put("link", () -> new io.chronik.cli.link.LinkRootCommand());
         commands.put("storage", () -> new io.chronik.cli.storage.StorageCommand());
         commands.put("backup", () -> new io.chronik.cli.backup.BackupCommand());
         commands.put("scrub", () -> new io.chronik.cli.scrub.ScrubCommand());
@@ -52,7 +52,7 @@ final class Commands {
         commands.put("cluster", () -> new io.chronik.cli.cluster.ClusterCommand());
         commands.put("node", () -> new io.chronik.cli.member.NodeCommand());
         commands.put("health", () -> new io.chronik.cli.cluster.HealthCommand());
-        commands.put("security", () -> new io.chronik.cli.security.SecurityCommand());
+        commands.put("security", () -> new io.chronik.cli.security.SecurityRootCommand());
         commands.put("acl", () -> new io.chronik.cli.security.acl.AclCommand());
         commands.put("login", () -> new io.chronik.commands.login.LoginCommand());
         commands.put("logout", () -> new io.chronik.commands.login.LogoutCommand());

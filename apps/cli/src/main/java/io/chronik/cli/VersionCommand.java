@@ -2,7 +2,7 @@ package io.chronik.cli;
 
 import io.chronik.commands.output.HelpOption;
 import io.chronik.commands.output.Output;
-import io.chronik.commands.output.Version;
+import io.chronik.commands.output.BuildVersion;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -25,13 +25,13 @@ final class VersionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Map<String, Object> versions = new LinkedHashMap<>();
-        versions.put("chronik", Version.text());
-        versions.put("kafka", Version.ofProtocol());
+        versions.put("chronik", BuildVersion.text());
+        versions.put("kafka", BuildVersion.ofProtocol());
         versions.put("java", Runtime.version().toString());
-        versions.put("commit", Version.commit());
+        versions.put("commit", BuildVersion.commit());
         output.show(
                 versions,
-                out -> out.println("chronik " + Version.withCommit() + " (Kafka protocol " + Version.ofProtocol()
+                out -> out.println("chronik " + BuildVersion.withCommit() + " (Kafka protocol " + BuildVersion.ofProtocol()
                         + ", Java " + Runtime.version() + ")"));
         return 0;
     }

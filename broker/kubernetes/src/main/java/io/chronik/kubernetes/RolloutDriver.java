@@ -105,7 +105,7 @@ final class RolloutDriver implements AutoCloseable {
         if (release == null || state == null || !isInCharge()) return;
         RolloutPlan plan = new RolloutPlan(release, state);
         try {
-            for (Step step : plan.steps()) take(step, objects, cluster);
+            for (RolloutStep step : plan.steps()) take(step, objects, cluster);
         } catch (Failure e) {
             objects.setStatus(String.valueOf(e.getMessage()));
             throw e;
@@ -121,18 +121,18 @@ final class RolloutDriver implements AutoCloseable {
         report(Level.INFO, waits);
     }
 
-    private static void take(Step step, ReleaseObjects objects, ClusterAdmin cluster) {
-        LOG.atLevel(step instanceof Step.SetHold ? Level.DEBUG : Level.INFO)
+    private static void take(RolloutStep step, ReleaseObjects objects, ClusterAdmin cluster) {
+        LOG.atLevel(step instanceof RolloutStep.SetHold ? Level.DEBUG : Level.INFO)
                 .addKeyValue("step", step)
                 .log("changing the Helm release");
         switch (step) {
-            case Step.SetHold(Pod pod, Pod.Hold hold) -> objects.setHold(pod, hold);
-            case Step.Stop(Pod pod) -> objects.delete(pod);
-            case Step.SetOwnDrains(Set<Integer> nodes) -> objects.setOwnDrains(nodes);
-            case Step.DeleteService(int node) -> objects.deleteService(node);
-            case Step.SetDrain(int node, boolean isOn) -> cluster.setDrain(node, isOn);
-            case Step.RemoveVoter(int node) -> cluster.removeVoter(node);
-            case Step.Unregister(int node) -> cluster.unregister(node);
+            case RolloutStep.SetHold(Pod pod, Pod.Hold hold) -> objects.setHold(pod, hold);
+            case RolloutStep.Stop(Pod pod) -> objects.delete(pod);
+            case RolloutStep.SetOwnDrains(Set<Integer> nodes) -> objects.setOwnDrains(nodes);
+            case RolloutStep.DeleteService(int node) -> objects.deleteService(node);
+            case RolloutStep.SetDrain(int node, boolean isOn) -> cluster.setDrain(node, isOn);
+            case RolloutStep.RemoveVoter(int node) -> cluster.removeVoter(node);
+            case RolloutStep.Unregister(int node) -> cluster.unregister(node);
         }
     }
 

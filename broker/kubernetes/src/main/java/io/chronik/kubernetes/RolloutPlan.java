@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class RolloutPlan {
     private final Release release;
     private final ClusterState cluster;
-    private final List<Step> steps = new ArrayList<>();
+    private final List<RolloutStep> steps = new ArrayList<>();
     private final List<String> waits = new ArrayList<>();
 
     RolloutPlan(Release release, ClusterState cluster) {
@@ -25,7 +25,7 @@ final class RolloutPlan {
         this.cluster = cluster;
         if (release.replicas() == 0) {
             // A deliberate stop of the whole cluster. The node that acts has the lowest id, and goes last.
-            pods().forEach(pod -> steps.add(new Step.Stop(pod)));
+            pods().forEach(pod -> steps.add(new RolloutStep.Stop(pod)));
             return;
         }
         // Each phase waits until Kubernetes and the cluster show the result of the one before. So no pod is
@@ -38,10 +38,10 @@ final class RolloutPlan {
 
     /// The steps that need no knowledge of the cluster, for a node that has lost the quorum. The machine of a pod
     /// that is down may have to be drained before the quorum can return.
-    static List<Step> withoutQuorum(Release release) {
+    static List<RolloutStep> withoutQuorum(Release release) {
         return release.pods().values().stream()
                 .filter(pod -> pod.hold() != Pod.Hold.NONE && isDispensable(release, pod))
-                .<Step>map(pod -> new Step.SetHold(pod, Pod.Hold.NONE))
+                .<RolloutStep>map(pod -> new RolloutStep.SetHold(pod, Pod.Hold.NONE))
                 .toList();
     }
 
@@ -51,7 +51,7 @@ final class RolloutPlan {
     }
 
     /// The steps are to be taken in order, up to the first that fails.
-    List<Step> steps() {
+    List<RolloutStep> steps() {
         return steps;
     }
 
@@ -68,7 +68,7 @@ final class RolloutPlan {
     private void holdEvictions() {
         pods().forEach(pod -> {
             Pod.Hold hold = holdOf(pod);
-            if (hold != pod.hold()) steps.add(new Step.SetHold(pod, hold));
+            if (hold != pod.hold()) steps.add(new RolloutStep.SetHold(pod, hold));
         });
     }
 
@@ -105,9 +105,9 @@ final class RolloutPlan {
             boolean isOwnDrain = node.draining() ? release.ownDrains().contains(node.id()) : isLeaving;
             if (!isOwnDrain) continue;
             drains.add(node.id());
-            if (node.draining() != isLeaving) steps.add(new Step.SetDrain(node.id(), isLeaving));
+            if (node.draining() != isLeaving) steps.add(new RolloutStep.SetDrain(node.id(), isLeaving));
         }
-        if (!drains.equals(release.ownDrains())) steps.addFirst(new Step.SetOwnDrains(drains));
+        if (!drains.equals(release.ownDrains())) steps.addFirst(new RolloutStep.SetOwnDrains(drains));
     }
 
     private boolean isOfRelease(NodeImage node) {
@@ -130,12 +130,12 @@ final class RolloutPlan {
 
     private void removeEmpty(int node) {
         Pod pod = release.pods().get(node);
-        if (cluster.isVoter(node)) steps.add(new Step.RemoveVoter(node));
+        if (cluster.isVoter(node)) steps.add(new RolloutStep.RemoveVoter(node));
         else if (pod != null && pod.state() != Pod.State.TERMINATING)
-            steps.addAll(List.of(new Step.DeleteService(node), new Step.Stop(pod)));
+            steps.addAll(List.of(new RolloutStep.DeleteService(node), new RolloutStep.Stop(pod)));
         else if (pod == null
                 && cluster.image().node(node).filter(NodeImage::fenced).isPresent())
-            steps.addAll(List.of(new Step.DeleteService(node), new Step.Unregister(node)));
+            steps.addAll(List.of(new RolloutStep.DeleteService(node), new RolloutStep.Unregister(node)));
         else waits.add("the removal of " + release.podName(node) + " waits until it has stopped");
     }
 
@@ -157,7 +157,7 @@ final class RolloutPlan {
         List<String> reasons = awaited.isPresent()
                 ? List.of(release.podName(awaited.getAsInt()) + " is not available")
                 : reasonsNotToStop(pod.id());
-        if (reasons.isEmpty()) steps.add(new Step.Stop(pod));
+        if (reasons.isEmpty()) steps.add(new RolloutStep.Stop(pod));
         else waits.add("the restart of " + release.podName(pod.id()) + " waits: " + String.join("; ", reasons));
     }
 }

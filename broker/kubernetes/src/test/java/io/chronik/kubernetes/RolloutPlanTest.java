@@ -82,11 +82,11 @@ class RolloutPlanTest {
         throw new AssertionError("the plan does not settle");
     }
 
-    private void take(Step step) {
+    private void take(RolloutStep step) {
         switch (step) {
-            case Step.SetHold(Pod pod, Pod.Hold hold) ->
+            case RolloutStep.SetHold(Pod pod, Pod.Hold hold) ->
                 pods.put(pod.id(), new Pod(pod.id(), pod.uid(), pod.state(), pod.isOutdated(), hold));
-            case Step.Stop(Pod pod) -> {
+            case RolloutStep.Stop(Pod pod) -> {
                 if (replicas > 0)
                     assertThat(pods.values())
                             .as("pods that can be evicted")
@@ -94,14 +94,14 @@ class RolloutPlanTest {
                 stopped.add(pod.id());
                 pod(pod.id(), Pod.State.TERMINATING, pod.isOutdated());
             }
-            case Step.SetOwnDrains(Set<Integer> nodes) -> ownDrains = nodes;
-            case Step.SetDrain(int node, boolean isOn) -> {
+            case RolloutStep.SetOwnDrains(Set<Integer> nodes) -> ownDrains = nodes;
+            case RolloutStep.SetDrain(int node, boolean isOn) -> {
                 assertThat(ownDrains).contains(node);
                 apply(new Command.DrainNode(node, isOn));
             }
-            case Step.RemoveVoter(int node) -> voters.remove(Integer.valueOf(node));
-            case Step.DeleteService(int node) -> deletedServices.add(node);
-            case Step.Unregister(int node) -> apply(new Command.RemoveNode(node, node + 1L));
+            case RolloutStep.RemoveVoter(int node) -> voters.remove(Integer.valueOf(node));
+            case RolloutStep.DeleteService(int node) -> deletedServices.add(node);
+            case RolloutStep.Unregister(int node) -> apply(new Command.RemoveNode(node, node + 1L));
         }
     }
 

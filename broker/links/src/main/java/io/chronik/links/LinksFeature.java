@@ -9,7 +9,7 @@ import io.chronik.base.Tags;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.links.progress.LinkMetrics;
-import io.chronik.links.secret.KeyFiles;
+import io.chronik.links.secret.LinkKeyFiles;
 import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.secret.OperatorKey;
 import io.chronik.links.service.LeaderBarrier;
@@ -81,7 +81,7 @@ public final class LinksFeature implements Feature {
         Lazy<NodeLinks> lazy = requireNonNull(links);
         // Registered again, so that links stop while the node still serves the requests that they are waiting for.
         serving.node().lifecycle().onStop(lazy);
-        if (Files.exists(serving.node().config().storage().directory().resolve(KeyFiles.DIRECTORY)))
+        if (Files.exists(serving.node().config().storage().directory().resolve(LinkKeyFiles.DIRECTORY)))
             deleteUnusedKeys(serving.cluster(), LinksImage.EMPTY);
         serving.cluster().metadata().addListener(delta -> {
             if (!delta.links()) return;
@@ -93,7 +93,7 @@ public final class LinksFeature implements Feature {
     }
 
     private static void deleteUnusedKeys(ClusterContext cluster, LinksImage before) {
-        Thread.startVirtualThread(() -> KeyFiles.of(cluster)
+        Thread.startVirtualThread(() -> LinkKeyFiles.of(cluster)
                 .deleteUnused(before, cluster.metadata().image().links(), System.currentTimeMillis()));
     }
 

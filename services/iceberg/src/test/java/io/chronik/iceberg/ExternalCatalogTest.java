@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.commit.Committer;
 import io.chronik.iceberg.state.TableSettings;
@@ -57,7 +57,7 @@ class ExternalCatalogTest {
     @Test
     void aLateCommitCannotAddFilesThatASuccessorHasSwept() {
         catalog.beforeCommit.set(() -> new Committer(t)
-                .round(new SourceTopic("t", t.topic.id(), 0, false, true), TableSettings.of("t", Map.of()), Map::of));
+                .round(new ScannedTopic("t", t.topic.id(), 0, false, true), TableSettings.of("t", Map.of()), Map::of));
         assertThatThrownBy(() -> t.commit("{'n':1}")).hasMessageContaining("409");
         t.round();
         assertThat(t.rows("n")).containsExactly("0", "1");

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.iceberg.catalog.StoreCatalog;
 import io.chronik.iceberg.commit.Committer;
@@ -131,7 +131,7 @@ class TableCommitsTest {
     @Test
     void aLogThatIsNotTheTablesStopsIt() {
         t.commit("{'n':1}", "{'n':2}");
-        SourceTopic first = t.topic;
+        ScannedTopic first = t.topic;
 
         t.epochs = List.of(new EpochStart(0, 0), new EpochStart(1, 1));
         assertThatThrownBy(t::round).isInstanceOf(TableStopped.class).hasMessageContaining("truncated");
@@ -170,7 +170,7 @@ class TableCommitsTest {
     void aPartitionsFirstRecordsAreMissedOnlyIfItIsYoungerThanTheTable(boolean isAdded) {
         var first = LeaderLogs.of(0, 0, 0, 0, 0, -1, t.epochs);
         t.committer.round(
-                new SourceTopic("t", t.topic.id(), isAdded ? 1 : 2, false, true),
+                new ScannedTopic("t", t.topic.id(), isAdded ? 1 : 2, false, true),
                 TableSettings.of("t", Map.of()),
                 () -> Map.of(0, first));
         for (int i = 0; i < 3; i++) t.topics.append("t", 1, 1_000, null, "{}");

@@ -3,8 +3,8 @@ package io.chronik.iceberg;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.iceberg.commit.RoundOutcome;
 import io.chronik.iceberg.state.LogOrigin;
@@ -67,7 +67,7 @@ class TableRestoreTest {
     }
 
     private List<String> resume(long endOffset, Map<Integer, Long> offsets) {
-        var log = t.logOf(new OffsetRange(0, 0, endOffset));
+        var log = t.logOf(new PartitionRange(0, 0, endOffset));
         return t.committer.resume(
                 TableSettings.of("t", t.settings),
                 t.version().state().source(),
@@ -194,7 +194,7 @@ class TableRestoreTest {
     void aTopicThatIsUndeletedInPlaceOfItsSuccessorIsResumedWhereTheTableLeftIt(int successors) {
         // Given
         commit(1, 2);
-        SourceTopic first = t.topic;
+        ScannedTopic first = t.topic;
         for (int i = 0; i < successors; i++) {
             t.topic = t.topics.create("t", 2);
             resume(0, Map.of());
@@ -224,7 +224,7 @@ class TableRestoreTest {
 
         // When
         var partitions = t.topics.create("t", restoredPartitions);
-        t.topic = new SourceTopic("t", t.topic.id(), partitions.partitionCount(), false, true);
+        t.topic = new ScannedTopic("t", t.topic.id(), partitions.partitionCount(), false, true);
         produce(1, 2);
         t.clusterId = "second";
         List<Long> ends = List.of(2L, 0L).subList(0, restoredPartitions);
@@ -264,7 +264,7 @@ class TableRestoreTest {
     @Test
     void aRestoreThatGivesATopicItsFormerIdBackContinuesItsTable() {
         commit(1);
-        SourceTopic first = t.topic;
+        ScannedTopic first = t.topic;
         t.formerIds = List.of(first.id());
         t.topic = t.topics.create("t", 2);
         commit(1, 2);

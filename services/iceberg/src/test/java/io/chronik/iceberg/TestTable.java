@@ -3,8 +3,8 @@ package io.chronik.iceberg;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
@@ -50,10 +50,10 @@ final class TestTable implements CommitContext, AutoCloseable {
     final MemoryStore store = new MemoryStore(URL);
     final Map<String, String> settings = new HashMap<>();
     final Committer committer = new Committer(this);
-    SourceTopic topic = topics.create("t", 2);
+    ScannedTopic topic = topics.create("t", 2);
     List<EpochStart> epochs = List.of(new EpochStart(0, 0));
     long cleanEndOffset = -1;
-    List<OffsetRange> skips = List.of();
+    List<PartitionRange> skips = List.of();
     List<Uuid> formerIds = List.of();
     String clusterId = "first";
     Optional<LogOrigin.Restore> restore = Optional.empty();
@@ -99,13 +99,13 @@ final class TestTable implements CommitContext, AutoCloseable {
 
     Map<Integer, LeaderLog> logs() {
         return topics.ranges(topic, topic.partitions()).stream()
-                .collect(Collectors.toMap(OffsetRange::partition, this::logOf));
+                .collect(Collectors.toMap(PartitionRange::partition, this::logOf));
     }
 
-    LeaderLog logOf(OffsetRange range) {
+    LeaderLog logOf(PartitionRange range) {
         LeaderLog log =
                 LeaderLogs.of(range.partition(), range.start(), range.end(), range.end(), 0, cleanEndOffset, epochs);
-        for (OffsetRange skip : skips)
+        for (PartitionRange skip : skips)
             if (skip.partition() == range.partition()) log = LeaderLogs.skipping(log, skip.start(), skip.end());
         log = LeaderLogs.restoredTo(
                 log,

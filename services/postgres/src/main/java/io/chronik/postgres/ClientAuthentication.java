@@ -121,7 +121,7 @@ final class ClientAuthentication {
     private User attempt(Client client, String name, String mechanism, Check check) throws IOException {
         Semaphore permits = attempts.get(Math.floorMod(client.address().hashCode(), attempts.size()));
         try {
-            if (!permits.tryAcquire(ClientConnection.STARTUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+            if (!permits.tryAcquire(PostgresConnection.STARTUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
                 throw PgError.fatal(
                         SqlState.TOO_MANY_CONNECTIONS, "too many failed attempts to authenticate; try again later");
             try {

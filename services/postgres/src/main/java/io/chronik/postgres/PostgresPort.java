@@ -64,7 +64,7 @@ public final class PostgresPort implements AutoCloseable {
                 ? new InetSocketAddress(bind.port())
                 : new InetSocketAddress(bind.host(), bind.port());
         var limits = new CustomProtocolListener.Limits(
-                config.maxConnections() + SPARE_CONNECTIONS, ClientConnection.STARTUP_TIMEOUT.toMillis());
+                config.maxConnections() + SPARE_CONNECTIONS, PostgresConnection.STARTUP_TIMEOUT.toMillis());
         // TLS starts within the protocol, so the listener must not look for it.
         listener =
                 CustomProtocolListener.open(NAME, address, limits, Encryption.NONE, shared.rejections(), this::accept);
@@ -81,7 +81,7 @@ public final class PostgresPort implements AutoCloseable {
         socket.config().setKeepAlive(true);
         ClientChannel channel = new ClientChannel(socket, shared.context().cursorIdleMs());
         socket.pipeline().addLast(channel);
-        threads.execute(new ClientConnection(channel, socket.remoteAddress().getAddress(), shared)::run);
+        threads.execute(new PostgresConnection(channel, socket.remoteAddress().getAddress(), shared)::run);
     }
 
     /// Closes all connections, and waits until their queries are cancelled.

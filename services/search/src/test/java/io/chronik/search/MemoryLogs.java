@@ -1,7 +1,7 @@
 package io.chronik.search;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.history.LeaderState;
 import io.chronik.api.history.LogFacts;
@@ -20,7 +20,7 @@ public record MemoryLogs(TopicSource topics) implements LogSource {
                 .toList();
     }
 
-    private static LogFacts facts(SourceTopic topic, OffsetRange log) {
+    private static LogFacts facts(ScannedTopic topic, PartitionRange log) {
         var epochs = List.of(new LeaderState.EpochStart(0, 0));
         var leader = new LeaderState(
                 log.partition(),

@@ -33,7 +33,7 @@ import io.chronik.quorum.QuorumId;
 import io.chronik.quorum.controller.ControllerRequests;
 import io.chronik.quorum.controller.ControllerService;
 import io.chronik.quorum.membership.ControllerSession;
-import io.chronik.quorum.membership.SessionSettings;
+import io.chronik.quorum.membership.RegistrationSettings;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.PartitionView;
@@ -416,7 +416,7 @@ public final class SimulatedNode {
         }
 
         private ClusterMember member(long recoveredIndex) {
-            SessionSettings settings = new SessionSettings(
+            RegistrationSettings settings = new RegistrationSettings(
                     id,
                     quorumId.toString(),
                     directoryId,

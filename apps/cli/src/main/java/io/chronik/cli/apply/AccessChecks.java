@@ -3,7 +3,7 @@ package io.chronik.cli.apply;
 import io.chronik.admin.security.PrincipalNames;
 import io.chronik.admin.security.Team;
 import io.chronik.base.Principals;
-import io.chronik.cli.apply.file.Manifest.TeamEntry;
+import io.chronik.cli.apply.file.DeclaredState.TeamEntry;
 import io.chronik.metadata.security.Accounts;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.protocol.identity.IdentityResponse;
@@ -23,22 +23,22 @@ import org.apache.kafka.common.resource.ResourceType;
 /// Finds what is wrong with a plan's changes of access. Their requests have no dry run. Pure.
 record AccessChecks(Plan plan, AccessState state) {
     void run(List<TeamEntry> teams) {
-        List<Change.AddAcl> added = plan.all(Change.AddAcl.class);
+        List<PlannedChange.AddAcl> added = plan.all(PlannedChange.AddAcl.class);
         if (!state.storesAcls() && !added.isEmpty())
             plan.reject(
                     added.getFirst().place(),
                     "this cluster has no ACLs, because authorization is not enabled; run `chronik security init` first");
-        for (Change.AddAcl change : added) {
+        for (PlannedChange.AddAcl change : added) {
             AccessControlEntry acl = change.acl().entry();
             if (acl.principal().startsWith(Principals.GROUP)) checkGroupsExist(change);
             if (acl.principal().startsWith(PrincipalNames.USER) && acl.permissionType() == AclPermissionType.ALLOW)
                 checkNotRevoked(change, acl.principal().substring(PrincipalNames.USER.length()));
         }
-        for (Change.Members change : plan.all(Change.Members.class)) {
+        for (PlannedChange.Members change : plan.all(PlannedChange.Members.class)) {
             checkGroupsExist(change);
             if (change.areAdded()) change.users().forEach(user -> checkNotRevoked(change, user));
         }
-        for (Change.SetPassword change : plan.all(Change.SetPassword.class)) {
+        for (PlannedChange.SetPassword change : plan.all(PlannedChange.SetPassword.class)) {
             String user = change.user().name();
             checkNotRevoked(change, user);
             if (state.directory()
@@ -51,14 +51,14 @@ record AccessChecks(Plan plan, AccessState state) {
         state.caller().ifPresent(this::checkLockout);
     }
 
-    private void checkGroupsExist(Change change) {
+    private void checkGroupsExist(PlannedChange change) {
         if (state.caller().isEmpty())
             plan.reject(
                     change.place(),
                     "this broker has no groups of users: it is Apache Kafka, or an older release of Chronik");
     }
 
-    private void checkNotRevoked(Change change, String user) {
+    private void checkNotRevoked(PlannedChange change, String user) {
         if (state.directory().revokedUsers().keySet().stream().anyMatch(name -> Accounts.isSameUser(name, user)))
             plan.reject(
                     change.place(),
@@ -68,8 +68,8 @@ record AccessChecks(Plan plan, AccessState state) {
     private void checkPrefixes(List<TeamEntry> entries) {
         List<Team> before = Team.in(state.policy().acls());
         Set<AclBinding> acls = new HashSet<>(state.policy().acls());
-        plan.all(Change.AddAcl.class).forEach(change -> acls.add(change.acl()));
-        plan.all(Change.RemoveAcl.class).forEach(change -> acls.remove(change.acl()));
+        plan.all(PlannedChange.AddAcl.class).forEach(change -> acls.add(change.acl()));
+        plan.all(PlannedChange.RemoveAcl.class).forEach(change -> acls.remove(change.acl()));
         List<Team> after = Team.in(acls);
         for (TeamEntry entry : entries)
             for (Team team : entry.teams())
@@ -106,11 +106,11 @@ record AccessChecks(Plan plan, AccessState state) {
                         .distinct()
                         .filter(mayAlterFrom)
                         .toList();
-        for (Change change : plan.all(Change.class)) {
+        for (PlannedChange change : plan.all(PlannedChange.class)) {
             boolean matters = switch (change) {
-                case Change.AddAcl(var _, var acl) -> isOnCluster(acl) && acls.add(acl);
-                case Change.RemoveAcl(var _, var acl) -> isOnCluster(acl) && acls.remove(acl);
-                case Change.Members(var _, String group, var users, boolean areAdded) ->
+                case PlannedChange.AddAcl(var _, var acl) -> isOnCluster(acl) && acls.add(acl);
+                case PlannedChange.RemoveAcl(var _, var acl) -> isOnCluster(acl) && acls.remove(acl);
+                case PlannedChange.Members(var _, String group, var users, boolean areAdded) ->
                     users.contains(name) && (areAdded ? groups.add(group) : groups.remove(group));
                 default -> false;
             };

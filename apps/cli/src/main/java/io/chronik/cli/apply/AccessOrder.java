@@ -24,13 +24,13 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 /// Orders the changes of ACLs and members so that, wherever the run stops, each user may do only what it could do
 /// before or can do afterwards. Where that permits, an ALLOW is added before the one that it replaces is removed. Pure.
 record AccessOrder(
-        AclPolicy before, List<Change.AddAcl> added, List<Change.RemoveAcl> removed, List<Change.Members> members) {
+        AclPolicy before, List<PlannedChange.AddAcl> added, List<PlannedChange.RemoveAcl> removed, List<PlannedChange.Members> members) {
     private static final String ANY_GROUP = Principals.GROUP + "*";
 
     void addTo(Plan plan) {
-        List<Change.Members> joins =
-                members.stream().filter(Change.Members::areAdded).toList();
-        List<Change.Members> leaves =
+        List<PlannedChange.Members> joins =
+                members.stream().filter(PlannedChange.Members::areAdded).toList();
+        List<PlannedChange.Members> leaves =
                 members.stream().filter(each -> !each.areAdded()).toList();
         // A new member must not get a group's former ALLOW, nor a former member its new one.
         Predicate<AclBinding> gainsMembers = ofGroups(joins);
@@ -48,19 +48,19 @@ record AccessOrder(
     }
 
     private void add(Plan plan, Set<AclBinding> acls, Predicate<AclBinding> which) {
-        List<Change.AddAcl> step =
+        List<PlannedChange.AddAcl> step =
                 added.stream().filter(each -> which.test(each.acl())).toList();
         step.forEach(each -> acls.add(each.acl()));
         plan.step(step);
     }
 
     private void remove(Plan plan, Set<AclBinding> acls, Predicate<AclBinding> which) {
-        List<Change.RemoveAcl> step =
+        List<PlannedChange.RemoveAcl> step =
                 removed.stream().filter(each -> which.test(each.acl())).toList();
         step.forEach(each -> acls.remove(each.acl()));
         plan.step(step);
         if (!before.allowIfNoAcl()) return;
-        for (Change.RemoveAcl gone : step)
+        for (PlannedChange.RemoveAcl gone : step)
             if (added.stream().anyMatch(later -> !acls.contains(later.acl()) && overlap(later.acl(), gone.acl())))
                 plan.reject(
                         gone.place(),
@@ -70,26 +70,26 @@ record AccessOrder(
     }
 
     /// A group comes before those whose ALLOW it overrides for one of the users.
-    private static List<Change.Members> denyingFirst(Plan plan, Set<AclBinding> acls, List<Change.Members> changes) {
+    private static List<PlannedChange.Members> denyingFirst(Plan plan, Set<AclBinding> acls, List<PlannedChange.Members> changes) {
         Map<String, List<AclBinding>> allows = byPrincipal(acls, ALLOW);
         Map<String, List<AclBinding>> denies = byPrincipal(acls, DENY);
-        BiPredicate<Change.Members, Change.Members> overrides =
+        BiPredicate<PlannedChange.Members, PlannedChange.Members> overrides =
                 (one, other) -> !one.group().equals(other.group())
                         && denies.getOrDefault(Principals.GROUP + one.group(), List.of()).stream()
                                 .anyMatch(deny -> Stream.of(Principals.GROUP + other.group(), ANY_GROUP)
                                         .flatMap(group -> allows.getOrDefault(group, List.of()).stream())
                                         .anyMatch(allow -> overlap(allow, deny)))
                         && !Collections.disjoint(Set.copyOf(one.users()), other.users());
-        List<Change.Members> ordered = new ArrayList<>();
-        List<Change.Members> left = new ArrayList<>(changes);
+        List<PlannedChange.Members> ordered = new ArrayList<>();
+        List<PlannedChange.Members> left = new ArrayList<>(changes);
         while (!left.isEmpty()) {
-            List<Change.Members> free = left.stream()
+            List<PlannedChange.Members> free = left.stream()
                     .filter(each -> left.stream().noneMatch(other -> overrides.test(other, each)))
                     .toList();
             if (free.isEmpty()) {
                 plan.reject(
                         left.getFirst().place(),
-                        "the groups " + left.stream().map(Change.Members::group).toList()
+                        "the groups " + left.stream().map(PlannedChange.Members::group).toList()
                                 + " deny what the others allow, so a member would have more access for a moment; change their members in separate runs");
                 return changes;
             }
@@ -109,7 +109,7 @@ record AccessOrder(
         return acl -> acl.entry().permissionType() == permission;
     }
 
-    private static Predicate<AclBinding> ofGroups(List<Change.Members> changes) {
+    private static Predicate<AclBinding> ofGroups(List<PlannedChange.Members> changes) {
         Set<String> groups = changes.stream()
                 .flatMap(each -> Stream.of(Principals.GROUP + each.group(), ANY_GROUP))
                 .collect(Collectors.toSet());

@@ -3,11 +3,11 @@ package io.chronik.cli.apply;
 import io.chronik.admin.security.PrincipalNames;
 import io.chronik.admin.security.Team;
 import io.chronik.base.Principals;
-import io.chronik.cli.apply.file.Manifest;
-import io.chronik.cli.apply.file.Manifest.AclsEntry;
-import io.chronik.cli.apply.file.Manifest.MembersEntry;
-import io.chronik.cli.apply.file.Manifest.TeamEntry;
-import io.chronik.cli.apply.file.Manifest.UserEntry;
+import io.chronik.cli.apply.file.DeclaredState;
+import io.chronik.cli.apply.file.DeclaredState.AclsEntry;
+import io.chronik.cli.apply.file.DeclaredState.MembersEntry;
+import io.chronik.cli.apply.file.DeclaredState.TeamEntry;
+import io.chronik.cli.apply.file.DeclaredState.UserEntry;
 import io.chronik.cli.apply.file.Place;
 import io.chronik.security.acl.AclPolicy;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AclBinding;
 
 /// Plans the changes of passwords, members and ACLs. Pure.
-record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
+record AccessPlanner(Plan plan, DeclaredState manifest, AccessState state) {
     private static final List<ScramMechanism> BOTH =
             List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
 
@@ -33,18 +33,18 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
     /// @param isRotated by name, whether an existing user gets its password again
     /// @param hasPassword whether a password is supplied for the user
     void run(Predicate<String> isRotated, Predicate<UserEntry> hasPassword) {
-        List<Change.SetPassword> passwords = passwords(isRotated, hasPassword);
+        List<PlannedChange.SetPassword> passwords = passwords(isRotated, hasPassword);
         plan.step(passwords.stream()
                 .filter(each -> !each.isNew() && !mayBeCaller(each))
                 .toList());
         Map<AclBinding, Place> wanted = wantedAcls();
-        List<Change.RemoveAcl> removed = removedAcls(wanted.keySet());
+        List<PlannedChange.RemoveAcl> removed = removedAcls(wanted.keySet());
         Set<AclBinding> listed = Set.copyOf(wanted.keySet());
         state.policy().acls().forEach(wanted::remove);
-        List<Change.AddAcl> added = new ArrayList<>();
-        wanted.forEach((acl, place) -> added.add(new Change.AddAcl(place, acl)));
+        List<PlannedChange.AddAcl> added = new ArrayList<>();
+        wanted.forEach((acl, place) -> added.add(new PlannedChange.AddAcl(place, acl)));
         new AccessOrder(state.policy(), added, removed, members()).addTo(plan);
-        plan.step(passwords.stream().filter(Change.SetPassword::isNew).toList());
+        plan.step(passwords.stream().filter(PlannedChange.SetPassword::isNew).toList());
         plan.step(passwords.stream()
                 .filter(each -> !each.isNew() && mayBeCaller(each))
                 .toList());
@@ -52,7 +52,7 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
         new AccessWarnings(plan, manifest, state).run(listed);
     }
 
-    private boolean mayBeCaller(Change.SetPassword change) {
+    private boolean mayBeCaller(PlannedChange.SetPassword change) {
         return state.caller()
                 .map(caller -> caller.principal()
                         .equals(PrincipalNames.USER + change.user().name()))
@@ -60,14 +60,14 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
     }
 
     /// Each mechanism takes a request, so a user with only one of them may be left from an interrupted run.
-    private List<Change.SetPassword> passwords(Predicate<String> isRotated, Predicate<UserEntry> hasPassword) {
-        List<Change.SetPassword> changes = new ArrayList<>();
+    private List<PlannedChange.SetPassword> passwords(Predicate<String> isRotated, Predicate<UserEntry> hasPassword) {
+        List<PlannedChange.SetPassword> changes = new ArrayList<>();
         for (UserEntry user : manifest.all(UserEntry.class)) {
             List<ScramMechanism> now = state.users().getOrDefault(user.name(), List.of());
             List<ScramMechanism> wanted = user.mechanisms();
             if (wanted.isEmpty()) wanted = now.isEmpty() || hasPassword.test(user) ? BOTH : now;
             if (isRotated.test(user.name()) || !Set.copyOf(now).equals(Set.copyOf(wanted)))
-                changes.add(new Change.SetPassword(user.place(), user, wanted, now.isEmpty()));
+                changes.add(new PlannedChange.SetPassword(user.place(), user, wanted, now.isEmpty()));
         }
         return changes;
     }
@@ -83,14 +83,14 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
     }
 
     /// A principal's entry stands for all its ACLs or those under its prefixes, and a team's for those of a team.
-    private List<Change.RemoveAcl> removedAcls(Set<AclBinding> wanted) {
+    private List<PlannedChange.RemoveAcl> removedAcls(Set<AclBinding> wanted) {
         Map<String, List<AclsEntry>> principals =
                 manifest.all(AclsEntry.class).stream().collect(Collectors.groupingBy(AclsEntry::principal));
         Set<String> teamPrefixes =
                 Team.in(state.policy().acls()).stream().map(Team::prefix).collect(Collectors.toSet());
         Map<String, Place> teams = manifest.all(TeamEntry.class).stream()
                 .collect(Collectors.toMap(team -> Principals.GROUP + team.name(), TeamEntry::place));
-        List<Change.RemoveAcl> removed = new ArrayList<>();
+        List<PlannedChange.RemoveAcl> removed = new ArrayList<>();
         for (AclBinding acl : state.policy().acls()) {
             Place place = principals.getOrDefault(acl.entry().principal(), List.of()).stream()
                     .filter(entry -> entry.covers(acl) && !isOfNestedTeam(acl, entry, teamPrefixes))
@@ -99,7 +99,7 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
                     .orElse(null);
             if (place == null && Team.canHave(acl))
                 place = teams.get(acl.entry().principal());
-            if (place != null && !wanted.contains(acl)) removed.add(new Change.RemoveAcl(place, acl));
+            if (place != null && !wanted.contains(acl)) removed.add(new PlannedChange.RemoveAcl(place, acl));
         }
         removed.sort(Comparator.comparing(change -> AclPolicy.text(change.acl())));
         return removed;
@@ -115,12 +115,12 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
                         .isEmpty();
     }
 
-    private List<Change.Members> members() {
-        List<Change.Members> changes = new ArrayList<>();
+    private List<PlannedChange.Members> members() {
+        List<PlannedChange.Members> changes = new ArrayList<>();
         for (MembersEntry entry : manifest.all(MembersEntry.class)) {
             List<String> now = state.directory().groups().getOrDefault(entry.group(), List.of());
-            changes.add(new Change.Members(entry.place(), entry.group(), without(entry.members(), now), true));
-            changes.add(new Change.Members(entry.place(), entry.group(), without(now, entry.members()), false));
+            changes.add(new PlannedChange.Members(entry.place(), entry.group(), without(entry.members(), now), true));
+            changes.add(new PlannedChange.Members(entry.place(), entry.group(), without(now, entry.members()), false));
         }
         changes.removeIf(change -> change.users().isEmpty());
         return changes;

@@ -2,11 +2,11 @@ package io.chronik.cli.apply;
 
 import io.chronik.admin.security.PrincipalNames;
 import io.chronik.base.Principals;
-import io.chronik.cli.apply.file.Manifest;
-import io.chronik.cli.apply.file.Manifest.AclsEntry;
-import io.chronik.cli.apply.file.Manifest.MembersEntry;
-import io.chronik.cli.apply.file.Manifest.TeamEntry;
-import io.chronik.cli.apply.file.Manifest.UserEntry;
+import io.chronik.cli.apply.file.DeclaredState;
+import io.chronik.cli.apply.file.DeclaredState.AclsEntry;
+import io.chronik.cli.apply.file.DeclaredState.MembersEntry;
+import io.chronik.cli.apply.file.DeclaredState.TeamEntry;
+import io.chronik.cli.apply.file.DeclaredState.UserEntry;
 import io.chronik.cli.apply.file.Place;
 import io.chronik.protocol.cost.Cost;
 import io.chronik.security.acl.AclPolicy;
@@ -21,11 +21,11 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
 
 /// Reports where users will have more access than a reader of the files would think. Pure.
-record AccessWarnings(Plan plan, Manifest manifest, AccessState state) {
+record AccessWarnings(Plan plan, DeclaredState manifest, AccessState state) {
     /// @param listed the ACLs that the files ask for
     void run(Set<AclBinding> listed) {
         Set<AclBinding> kept = new HashSet<>(state.policy().acls());
-        plan.all(Change.RemoveAcl.class).forEach(change -> kept.remove(change.acl()));
+        plan.all(PlannedChange.RemoveAcl.class).forEach(change -> kept.remove(change.acl()));
         removedDenies();
         kept.removeAll(listed);
         unlistedAcls(kept);
@@ -35,7 +35,7 @@ record AccessWarnings(Plan plan, Manifest manifest, AccessState state) {
 
     /// ACLs have no owner, so the file may never have had the DENY that it deletes.
     private void removedDenies() {
-        for (Change.RemoveAcl change : plan.all(Change.RemoveAcl.class))
+        for (PlannedChange.RemoveAcl change : plan.all(PlannedChange.RemoveAcl.class))
             if (isDeny(change.acl()))
                 plan.risks()
                         .add(new Risk(

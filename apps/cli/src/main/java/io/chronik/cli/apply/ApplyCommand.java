@@ -1,13 +1,13 @@
 package io.chronik.cli.apply;
 
-import io.chronik.cli.apply.file.Manifest;
-import io.chronik.cli.apply.file.Manifest.ClusterEntry;
-import io.chronik.cli.apply.file.Manifest.GroupEntry;
-import io.chronik.cli.apply.file.Manifest.OwnerEntry;
-import io.chronik.cli.apply.file.Manifest.QuotaEntry;
-import io.chronik.cli.apply.file.Manifest.SubjectEntry;
-import io.chronik.cli.apply.file.Manifest.TopicEntry;
-import io.chronik.cli.apply.file.Manifest.UserEntry;
+import io.chronik.cli.apply.file.DeclaredState;
+import io.chronik.cli.apply.file.DeclaredState.ClusterEntry;
+import io.chronik.cli.apply.file.DeclaredState.GroupEntry;
+import io.chronik.cli.apply.file.DeclaredState.OwnerEntry;
+import io.chronik.cli.apply.file.DeclaredState.QuotaEntry;
+import io.chronik.cli.apply.file.DeclaredState.SubjectEntry;
+import io.chronik.cli.apply.file.DeclaredState.TopicEntry;
+import io.chronik.cli.apply.file.DeclaredState.UserEntry;
 import io.chronik.cli.apply.file.ManifestFiles;
 import io.chronik.cli.balancing.MoveOptions;
 import io.chronik.cli.security.acl.LinkedAcls;
@@ -131,7 +131,7 @@ public final class ApplyCommand extends AdministratorCommand {
     @Mixin
     private final MoveOptions moves = new MoveOptions();
 
-    private Manifest manifest = new Manifest(List.of(), List.of());
+    private DeclaredState manifest = new DeclaredState(List.of(), List.of());
 
     @Override
     protected void checkUsage() {
@@ -166,7 +166,7 @@ public final class ApplyCommand extends AdministratorCommand {
             review(clients, plan, topics, List.of());
             if (check) plan.problems().addAll(differences);
             boolean applies = !dryRun && !check && plan.isApplicable();
-            List<Change> done = new ArrayList<>(applies ? apply(clients, plan) : List.of());
+            List<PlannedChange> done = new ArrayList<>(applies ? apply(clients, plan) : List.of());
             if (applies && plan.problems().isEmpty()) finishRestored(clients, plan, topics, owners, done);
             new PlanReport(output, plan).showOutcome(done, applies);
             return !plan.problems().isEmpty() || (check && !plan.steps().isEmpty()) ? 1 : 0;
@@ -175,7 +175,7 @@ public final class ApplyCommand extends AdministratorCommand {
 
     /// Validates the plan and shows it.
     private void review(
-            ClusterClients clients, Plan plan, Map<String, TopicState> topics, List<Change.Restore> restored) {
+            ClusterClients clients, Plan plan, Map<String, TopicState> topics, List<PlannedChange.Restore> restored) {
         var _ = new ChangeSender(clients, passwords, moves.throttle(), true).send(plan);
         if (plan.problems().isEmpty()) new PlanCosts(clients, plan).addAll(topics, restored);
         // A review has neither the flags nor the passwords of the run that follows it.
@@ -185,8 +185,8 @@ public final class ApplyCommand extends AdministratorCommand {
 
     /// Brings the restored topics in line with their entries, in a second plan that needs the same flags as any other.
     private void finishRestored(
-            ClusterClients clients, Plan plan, Map<String, TopicState> topics, TopicOwners owners, List<Change> done) {
-        Set<String> names = plan.all(Change.Restore.class).stream()
+            ClusterClients clients, Plan plan, Map<String, TopicState> topics, TopicOwners owners, List<PlannedChange> done) {
+        Set<String> names = plan.all(PlannedChange.Restore.class).stream()
                 .map(change -> change.topic().topic())
                 .collect(Collectors.toSet());
         if (names.isEmpty()) return;
@@ -200,7 +200,7 @@ public final class ApplyCommand extends AdministratorCommand {
                 .toList();
         adopt(clients, second, owners.adoptions(entries, name -> matches(adopted, name), second.notes()));
         new ResourcePlanner(second, resetsUnlisted).topics(entries, topics, Map.of(), owners::of, false);
-        review(clients, second, topics, plan.all(Change.Restore.class));
+        review(clients, second, topics, plan.all(PlannedChange.Restore.class));
         if (second.isApplicable()) done.addAll(apply(clients, second));
         plan.append(second);
     }
@@ -257,7 +257,7 @@ public final class ApplyCommand extends AdministratorCommand {
 
     /// A topic works without an owner. So a missing one is no drift, and an adoption that the cluster rejects is left
     /// out.
-    private void adopt(ClusterClients clients, Plan plan, List<Change.Adopt> adoptions) {
+    private void adopt(ClusterClients clients, Plan plan, List<PlannedChange.Adopt> adoptions) {
         if (check) return;
         Plan trial = new Plan();
         trial.step(adoptions);
@@ -280,7 +280,7 @@ public final class ApplyCommand extends AdministratorCommand {
         if (manifest.declaresAccess())
             new AccessPlanner(plan, manifest, reader.access())
                     .run(user -> matches(rotated, user), passwords::isSupplied);
-        if (!plan.all(Change.RemoveAcl.class).isEmpty()) plan.notes().addAll(LinkedAcls.notes(connection));
+        if (!plan.all(PlannedChange.RemoveAcl.class).isEmpty()) plan.notes().addAll(LinkedAcls.notes(connection));
     }
 
     /// The flags and passwords that the plan needs, and does not have.
@@ -291,7 +291,7 @@ public final class ApplyCommand extends AdministratorCommand {
         for (Risk risk : plan.risks())
             if (!matches(allowed.getOrDefault(risk.flag(), List.of("*")), risk.topic()))
                 missing.add("the change of " + risk.subject() + " needs " + risk.flag() + " " + risk.topic());
-        for (Change.SetPassword change : plan.all(Change.SetPassword.class)) {
+        for (PlannedChange.SetPassword change : plan.all(PlannedChange.SetPassword.class)) {
             try {
                 passwords.check(change);
             } catch (Failure e) {
@@ -301,12 +301,12 @@ public final class ApplyCommand extends AdministratorCommand {
         return missing;
     }
 
-    private List<Change> apply(ClusterClients clients, Plan plan) {
+    private List<PlannedChange> apply(ClusterClients clients, Plan plan) {
         if (!isConfirmed && !output.isJson()) Confirmation.ask(output, "Apply this plan?", "nothing was changed");
         int shown = plan.notes().size();
-        List<Change> done = new ChangeSender(clients, passwords, moves.throttle(), false).send(plan);
+        List<PlannedChange> done = new ChangeSender(clients, passwords, moves.throttle(), false).send(plan);
         plan.notes().stream().skip(shown).forEach(output::warn);
-        for (Change.Resize change : plan.all(Change.Resize.class)) {
+        for (PlannedChange.Resize change : plan.all(PlannedChange.Resize.class)) {
             if (!plan.problems().isEmpty()) break;
             try {
                 var _ = moves.awaitResize(

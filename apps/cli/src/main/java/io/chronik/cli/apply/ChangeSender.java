@@ -59,13 +59,13 @@ final class ChangeSender {
 
     /// Returns the changes that have succeeded, and adds the others' errors to the plan's problems. After an error, no
     /// further request changes anything.
-    List<Change> send(Plan plan) {
-        List<Change> done = new ArrayList<>();
-        for (List<Change> step : plan.steps()) {
-            for (List<Change> page : pages(step)) {
+    List<PlannedChange> send(Plan plan) {
+        List<PlannedChange> done = new ArrayList<>();
+        for (List<PlannedChange> step : plan.steps()) {
+            for (List<PlannedChange> page : pages(step)) {
                 if (!validateOnly && !plan.problems().isEmpty()) return done;
-                Consumer<Change> outcome = start(page, plan);
-                for (Change change : page) {
+                Consumer<PlannedChange> outcome = start(page, plan);
+                for (PlannedChange change : page) {
                     try {
                         outcome.accept(change);
                         done.add(change);
@@ -80,11 +80,11 @@ final class ChangeSender {
         return done;
     }
 
-    private static List<List<Change>> pages(List<Change> step) {
+    private static List<List<PlannedChange>> pages(List<PlannedChange> step) {
         int largest = step.stream()
                 .mapToInt(change -> switch (change) {
-                    case Change.CreateTopic(var _, NewTopic topic) -> Math.max(1, topic.numPartitions());
-                    case Change.AddPartitions grown -> grown.count();
+                    case PlannedChange.CreateTopic(var _, NewTopic topic) -> Math.max(1, topic.numPartitions());
+                    case PlannedChange.AddPartitions grown -> grown.count();
                     default -> 1;
                 })
                 .max()
@@ -94,74 +94,74 @@ final class ChangeSender {
     }
 
     /// Returns what completes one of the changes, or throws its failure.
-    private Consumer<Change> start(List<Change> page, Plan plan) {
+    private Consumer<PlannedChange> start(List<PlannedChange> page, Plan plan) {
         return switch (page.getFirst()) {
-            case Change.CreateTopic _ ->
+            case PlannedChange.CreateTopic _ ->
                 batch(
                         page,
-                        Change.CreateTopic.class,
+                        PlannedChange.CreateTopic.class,
                         each -> each.topic().name(),
-                        Change.CreateTopic::topic,
+                        PlannedChange.CreateTopic::topic,
                         all -> admin.createTopics(all.values(), new CreateTopicsOptions().validateOnly(validateOnly))
                                 .values());
-            case Change.Configure _ ->
+            case PlannedChange.Configure _ ->
                 batch(
                         page,
-                        Change.Configure.class,
-                        Change.Configure::resource,
+                        PlannedChange.Configure.class,
+                        PlannedChange.Configure::resource,
                         each -> ConfigChanges.of(each.values()),
                         this::alterConfigs);
-            case Change.Adopt _ ->
+            case PlannedChange.Adopt _ ->
                 batch(
                         page,
-                        Change.Adopt.class,
+                        PlannedChange.Adopt.class,
                         each -> new ConfigResource(ConfigResource.Type.TOPIC, each.topic()),
                         each -> ConfigChanges.of(Map.of(ApplyOwner.SETTING, Optional.of(each.owner()))),
                         this::alterConfigs);
-            case Change.AddPartitions _ ->
+            case PlannedChange.AddPartitions _ ->
                 batch(
                         page,
-                        Change.AddPartitions.class,
-                        Change.AddPartitions::topic,
+                        PlannedChange.AddPartitions.class,
+                        PlannedChange.AddPartitions::topic,
                         each -> NewPartitions.increaseTo(each.count()),
                         all -> admin.createPartitions(all, new CreatePartitionsOptions().validateOnly(validateOnly))
                                 .values());
-            case Change.Resize _ -> change -> resize((Change.Resize) change);
-            case Change.SetQuota _ -> change -> setQuota((Change.SetQuota) change);
-            case Change _ when validateOnly -> _ -> {};
-            case Change.Restore _ -> change -> plan.notes().addAll(restore((Change.Restore) change));
-            case Change.Trash _ ->
+            case PlannedChange.Resize _ -> change -> resize((PlannedChange.Resize) change);
+            case PlannedChange.SetQuota _ -> change -> setQuota((PlannedChange.SetQuota) change);
+            case PlannedChange _ when validateOnly -> _ -> {};
+            case PlannedChange.Restore _ -> change -> plan.notes().addAll(restore((PlannedChange.Restore) change));
+            case PlannedChange.Trash _ ->
                 batch(
                         page,
-                        Change.Trash.class,
-                        Change.Trash::topic,
+                        PlannedChange.Trash.class,
+                        PlannedChange.Trash::topic,
                         each -> each,
                         all -> admin.deleteTopics(all.keySet()).topicNameValues());
-            case Change.AddAcl _ ->
+            case PlannedChange.AddAcl _ ->
                 batch(
                         page,
-                        Change.AddAcl.class,
-                        Change.AddAcl::acl,
+                        PlannedChange.AddAcl.class,
+                        PlannedChange.AddAcl::acl,
                         each -> each,
                         all -> admin.createAcls(all.keySet()).values());
-            case Change.RemoveAcl _ -> {
+            case PlannedChange.RemoveAcl _ -> {
                 // Only the result of the whole request includes the errors of single ACLs.
                 Future<?> all = admin.deleteAcls(page.stream()
-                                .map(each -> ((Change.RemoveAcl) each).acl().toFilter())
+                                .map(each -> ((PlannedChange.RemoveAcl) each).acl().toFilter())
                                 .toList())
                         .all();
                 yield _ -> AdminResults.await(all);
             }
-            case Change.ConfigureSubject _ -> change -> configure((Change.ConfigureSubject) change);
-            case Change.Register _ -> change -> register((Change.Register) change);
-            case Change.Members _ -> change -> alterMembers((Change.Members) change);
-            case Change.SetPassword _ -> change -> setPassword((Change.SetPassword) change);
+            case PlannedChange.ConfigureSubject _ -> change -> configure((PlannedChange.ConfigureSubject) change);
+            case PlannedChange.Register _ -> change -> register((PlannedChange.Register) change);
+            case PlannedChange.Members _ -> change -> alterMembers((PlannedChange.Members) change);
+            case PlannedChange.SetPassword _ -> change -> setPassword((PlannedChange.SetPassword) change);
         };
     }
 
     /// Sends one request, whose items and results have the same keys.
-    private static <C extends Change, K, V> Consumer<Change> batch(
-            List<Change> page,
+    private static <C extends PlannedChange, K, V> Consumer<PlannedChange> batch(
+            List<PlannedChange> page,
             Class<C> kind,
             Function<C, K> key,
             Function<C, V> item,
@@ -178,7 +178,7 @@ final class ChangeSender {
     }
 
     /// Returns the node's warnings.
-    private List<String> restore(Change.Restore change) {
+    private List<String> restore(PlannedChange.Restore change) {
         String name = change.topic().topic();
         var request = new TrashRequest.RestoreFromTrash(
                 name, Optional.of(TrashClient.id(change.topic().id())), Optional.empty(), change.configs(), false);
@@ -196,7 +196,7 @@ final class ChangeSender {
         }
     }
 
-    private void resize(Change.Resize change) {
+    private void resize(PlannedChange.Resize change) {
         clients.extensions()
                 .send(
                         BalancingRequest.EXTENSION,
@@ -208,13 +208,13 @@ final class ChangeSender {
                                 change.minInSync().filter(_ -> validateOnly)));
     }
 
-    private void setQuota(Change.SetQuota change) {
+    private void setQuota(PlannedChange.SetQuota change) {
         if (validateOnly && change.owner().isGroup()) clients.identities().requireGroups();
         QuotaLimits.alter(admin, change.owner(), change.values(), validateOnly);
     }
 
     /// The registry resets only a whole config.
-    private void configure(Change.ConfigureSubject change) {
+    private void configure(PlannedChange.ConfigureSubject change) {
         boolean resets = change.values().containsValue(Optional.empty());
         if (resets) clients.registry().deleteConfig(change.subject());
         new CopiedConfig(OwnSettings.after(resets ? change.before() : Map.of(), change.values()), List.of())
@@ -222,7 +222,7 @@ final class ChangeSender {
                 .ifPresent(json -> clients.registry().updateConfig(change.subject(), json));
     }
 
-    private void register(Change.Register change) {
+    private void register(PlannedChange.Register change) {
         List<SchemaReference> references = change.schema().references().stream()
                 .map(each -> new SchemaReference(
                         each.name(),
@@ -236,12 +236,12 @@ final class ChangeSender {
         versions.put(Map.entry(change.subject(), change.version()), registered.version());
     }
 
-    private void alterMembers(Change.Members change) {
+    private void alterMembers(PlannedChange.Members change) {
         if (change.areAdded()) clients.identities().addMembers(change.group(), change.users());
         else clients.identities().removeMembers(change.group(), change.users());
     }
 
-    private void setPassword(Change.SetPassword change) {
+    private void setPassword(PlannedChange.SetPassword change) {
         UserAdmin.replace(admin, change.user().name(), change.mechanisms(), passwords.get(change));
     }
 }

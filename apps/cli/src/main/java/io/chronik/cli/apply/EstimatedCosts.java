@@ -11,7 +11,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.cost.Cost;
 import io.chronik.protocol.cost.Costs;
-import io.chronik.protocol.cost.Loss;
+import io.chronik.protocol.cost.SettingLoss;
 import io.chronik.protocol.trash.TrashClient;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,20 +38,20 @@ record EstimatedCosts(ClusterClients clients, Map<String, TopicState> topics, lo
     Costs of(Plan plan) {
         List<Cost> costs = new ArrayList<>();
         losses(plan).forEach((loss, names) -> costs.addAll(costs(loss, names)));
-        List<String> grown = plan.all(Change.AddPartitions.class).stream()
-                .map(Change.AddPartitions::topic)
+        List<String> grown = plan.all(PlannedChange.AddPartitions.class).stream()
+                .map(PlannedChange.AddPartitions::topic)
                 .toList();
         Map<String, Long> starts = offsetSums(grown, OffsetSpec.earliest());
         offsetSums(grown, OffsetSpec.latest()).forEach((topic, end) -> {
             long records = end - requireNonNull(starts.get(topic));
             if (records > 0) costs.add(Cost.ofMorePartitions(topic, records));
         });
-        List<Change.Configure> ofHolds = plan.all(Change.Configure.class).stream()
+        List<PlannedChange.Configure> ofHolds = plan.all(PlannedChange.Configure.class).stream()
                 .filter(EstimatedCosts::mayEndHold)
                 .toList();
         // Kafka has neither a trash nor holds.
         if (!ofHolds.isEmpty() && new TrashClient(clients.extensions()).status().isPresent())
-            for (Change.Configure change : ofHolds)
+            for (PlannedChange.Configure change : ofHolds)
                 costs.add(new Cost(
                         Cost.Kind.DATA_LOSS,
                         (change.resource().type() == ConfigResource.Type.GROUP ? Cost.OF_GROUP : "")
@@ -60,7 +60,7 @@ record EstimatedCosts(ClusterClients clients, Map<String, TopicState> topics, lo
         return new Costs(costs);
     }
 
-    private static boolean mayEndHold(Change.Configure change) {
+    private static boolean mayEndHold(PlannedChange.Configure change) {
         boolean isGroup = change.resource().type() == ConfigResource.Type.GROUP;
         return change.values().keySet().stream()
                         .anyMatch(name ->
@@ -73,12 +73,12 @@ record EstimatedCosts(ClusterClients clients, Map<String, TopicState> topics, lo
     }
 
     /// The topics of each loss.
-    private Map<Loss, List<String>> losses(Plan plan) {
-        Map<String, Change.Configure> changes = plan.all(Change.Configure.class).stream()
+    private Map<SettingLoss, List<String>> losses(Plan plan) {
+        Map<String, PlannedChange.Configure> changes = plan.all(PlannedChange.Configure.class).stream()
                 .filter(change -> change.resource().type() == ConfigResource.Type.TOPIC)
                 .collect(Collectors.toMap(change -> change.resource().name(), change -> change));
         Lazy<Map<String, String>> ofNode = new Lazy<>(new StateReader(clients)::nodeSettings);
-        Map<Loss, List<String>> losses = new HashMap<>();
+        Map<SettingLoss, List<String>> losses = new HashMap<>();
         ConfigPages.describe(clients.admin(), ConfigResource.Type.TOPIC, changes.keySet(), true, (topic, response) -> {
             Config config = AdminResults.await(response);
             Map<String, String> before = new HashMap<>();
@@ -89,7 +89,7 @@ record EstimatedCosts(ClusterClients clients, Map<String, TopicState> topics, lo
             values.replaceAll((name, value) ->
                     value.or(() -> Optional.ofNullable(config.get(name)).flatMap(entry -> inherited(entry, ofNode))));
             Map<String, String> after = OwnSettings.after(before, values);
-            for (Loss loss : Loss.between(name -> before.getOrDefault(name, ""), name -> after.getOrDefault(name, "")))
+            for (SettingLoss loss : SettingLoss.between(name -> before.getOrDefault(name, ""), name -> after.getOrDefault(name, "")))
                 losses.computeIfAbsent(loss, _ -> new ArrayList<>()).add(topic);
         });
         return losses;
@@ -111,10 +111,10 @@ record EstimatedCosts(ClusterClients clients, Map<String, TopicState> topics, lo
         return Optional.of("0");
     }
 
-    private List<Cost> costs(Loss loss, List<String> names) {
+    private List<Cost> costs(SettingLoss loss, List<String> names) {
         // A table also has the rows whose records the topic has deleted.
         Map<String, Long> starts =
-                loss.kind() == Loss.Kind.TABLE_ROWS ? Map.of() : offsetSums(names, OffsetSpec.earliest());
+                loss.kind() == SettingLoss.Kind.TABLE_ROWS ? Map.of() : offsetSums(names, OffsetSpec.earliest());
         Map<String, Long> firstKept = offsetSums(
                 names,
                 switch (loss.kind()) {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramMechanism;
 
-/// A [Change] as the plan shows it. The components are part of the JSON output.
+/// A [PlannedChange] as the plan shows it. The components are part of the JSON output.
 record ListedChange(Action action, String kind, String name, List<String> details) {
     enum Action {
         create,
@@ -21,46 +21,46 @@ record ListedChange(Action action, String kind, String name, List<String> detail
         restore
     }
 
-    static ListedChange of(Change change) {
+    static ListedChange of(PlannedChange change) {
         return switch (change) {
-            case Change.CreateTopic(var _, NewTopic topic) ->
+            case PlannedChange.CreateTopic(var _, NewTopic topic) ->
                 new ListedChange(Action.create, "topic", topic.name(), details(topic));
-            case Change.Restore(var _, var topic, var retention) -> {
+            case PlannedChange.Restore(var _, var topic, var retention) -> {
                 Instant deleted = Instant.ofEpochMilli(topic.deletedMs()).truncatedTo(ChronoUnit.SECONDS);
                 List<String> details = new ArrayList<>(List.of("from the trash", "deleted at " + deleted));
                 retention.forEach((name, value) -> value.ifPresent(text -> details.add(name + " " + text)));
                 yield new ListedChange(Action.restore, "topic", topic.topic(), details);
             }
-            case Change.Adopt(var _, String topic, var before, String owner) ->
+            case PlannedChange.Adopt(var _, String topic, var before, String owner) ->
                 new ListedChange(
                         Action.alter, "topic", topic, List.of("owner " + before.orElse("(none)") + " -> " + owner));
-            case Change.Configure(var _, var resource, var before, var values) ->
+            case PlannedChange.Configure(var _, var resource, var before, var values) ->
                 settings(AclSyntax.lower(resource.type()), resource.name(), before, values);
-            case Change.AddPartitions(var _, String topic, int before, int count) ->
+            case PlannedChange.AddPartitions(var _, String topic, int before, int count) ->
                 new ListedChange(Action.alter, "topic", topic, List.of("partitions " + before + " -> " + count));
-            case Change.Resize(var _, String topic, var before, int replicas, var _) ->
+            case PlannedChange.Resize(var _, String topic, var before, int replicas, var _) ->
                 new ListedChange(
                         Action.alter,
                         "topic",
                         topic,
                         List.of("replicas " + before.map(Object::toString).orElse("(uneven)") + " -> " + replicas));
-            case Change.Trash(var _, String topic, boolean canBeUndone) ->
+            case PlannedChange.Trash(var _, String topic, boolean canBeUndone) ->
                 new ListedChange(
                         Action.delete,
                         "topic",
                         topic,
                         List.of(canBeUndone ? "undo with `chronik topic restore " + topic + "`" : "cannot be undone"));
-            case Change.ConfigureSubject(var _, String subject, var before, var values) ->
+            case PlannedChange.ConfigureSubject(var _, String subject, var before, var values) ->
                 settings("subject", subject.isEmpty() ? "*" : subject, before, values);
-            case Change.Register(var _, String subject, int version, var _) ->
+            case PlannedChange.Register(var _, String subject, int version, var _) ->
                 new ListedChange(Action.create, "schema", subject, List.of("version " + version));
-            case Change.SetQuota(var _, var owner, var before, var values) ->
+            case PlannedChange.SetQuota(var _, var owner, var before, var values) ->
                 settings("quota", owner.toString(), before, values);
-            case Change.AddAcl(var _, var acl) ->
+            case PlannedChange.AddAcl(var _, var acl) ->
                 new ListedChange(Action.create, "acl", AclPolicy.text(acl), List.of());
-            case Change.RemoveAcl(var _, var acl) ->
+            case PlannedChange.RemoveAcl(var _, var acl) ->
                 new ListedChange(Action.delete, "acl", AclPolicy.text(acl), List.of());
-            case Change.Members(var _, String group, var users, boolean areAdded) ->
+            case PlannedChange.Members(var _, String group, var users, boolean areAdded) ->
                 new ListedChange(
                         Action.alter,
                         "userGroup",
@@ -68,7 +68,7 @@ record ListedChange(Action action, String kind, String name, List<String> detail
                         users.stream()
                                 .map(user -> (areAdded ? "add " : "remove ") + user)
                                 .toList());
-            case Change.SetPassword(var _, var user, var mechanisms, boolean isNew) ->
+            case PlannedChange.SetPassword(var _, var user, var mechanisms, boolean isNew) ->
                 new ListedChange(
                         isNew ? Action.create : Action.alter,
                         "user",

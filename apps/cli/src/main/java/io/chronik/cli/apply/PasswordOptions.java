@@ -1,6 +1,6 @@
 package io.chronik.cli.apply;
 
-import io.chronik.cli.apply.file.Manifest.UserEntry;
+import io.chronik.cli.apply.file.DeclaredState.UserEntry;
 import io.chronik.cli.security.user.PasswordGenerator;
 import io.chronik.cli.security.user.PasswordSource;
 import io.chronik.protocol.Failure;
@@ -42,17 +42,17 @@ final class PasswordOptions {
     }
 
     /// Fails if [#get] would, and writes nothing.
-    void check(Change.SetPassword change) {
+    void check(PlannedChange.SetPassword change) {
         if (!needsGenerating(change)) known.computeIfAbsent(change.user().name(), _ -> read(change.user()));
     }
 
     /// A generated password is saved before it is used, so that an interrupted run loses none.
-    String get(Change.SetPassword change) {
+    String get(PlannedChange.SetPassword change) {
         if (needsGenerating(change)) generate(inDirectory(change.user()).orElseThrow());
         return known.computeIfAbsent(change.user().name(), _ -> read(change.user()));
     }
 
-    private boolean needsGenerating(Change.SetPassword change) {
+    private boolean needsGenerating(PlannedChange.SetPassword change) {
         return generates && change.isNew() && !isSupplied(change.user());
     }
 

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// @param steps in the order of execution. The changes of one step are of one kind, and safe in any order.
 /// @param access who gains or loses what
 /// @param problems each keeps the whole plan from being applied
-record Plan(List<List<Change>> steps, List<Risk> risks, List<Cost> access, List<String> notes, List<String> problems) {
+record Plan(List<List<PlannedChange>> steps, List<Risk> risks, List<Cost> access, List<String> notes, List<String> problems) {
     Plan() {
         this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
-    void step(List<? extends Change> changes) {
+    void step(List<? extends PlannedChange> changes) {
         if (!changes.isEmpty()) steps.add(List.copyOf(changes));
     }
 
@@ -36,7 +36,7 @@ record Plan(List<List<Change>> steps, List<Risk> risks, List<Cost> access, List<
         problems.add(place.say(problem));
     }
 
-    <T extends Change> List<T> all(Class<T> kind) {
+    <T extends PlannedChange> List<T> all(Class<T> kind) {
         return steps.stream()
                 .flatMap(List::stream)
                 .filter(kind::isInstance)

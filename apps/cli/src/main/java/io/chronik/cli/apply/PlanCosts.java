@@ -19,8 +19,8 @@ record PlanCosts(ClusterClients clients, Plan plan) {
     /// Adds the costs of a valid plan. The costs of pruning are in it already.
     ///
     /// @param restored by an earlier plan, which has had the costs of their retention
-    void addAll(Map<String, TopicState> topics, List<Change.Restore> restored) {
-        List<Proposal> proposals = plan.all(Change.class).stream()
+    void addAll(Map<String, TopicState> topics, List<PlannedChange.Restore> restored) {
+        List<Proposal> proposals = plan.all(PlannedChange.class).stream()
                 .flatMap(change -> proposals(change, restored))
                 .toList();
         add(new CostRequest(proposals)
@@ -38,32 +38,32 @@ record PlanCosts(ClusterClients clients, Plan plan) {
         return costs;
     }
 
-    private static Stream<Proposal> proposals(Change change, List<Change.Restore> restored) {
+    private static Stream<Proposal> proposals(PlannedChange change, List<PlannedChange.Restore> restored) {
         return switch (change) {
-            case Change.Configure(var _, var resource, var _, var values) -> {
+            case PlannedChange.Configure(var _, var resource, var _, var values) -> {
                 Map<String, Optional<String>> open = new TreeMap<>(values);
-                for (Change.Restore done : restored)
+                for (PlannedChange.Restore done : restored)
                     if (done.topic().topic().equals(resource.name()))
                         open.keySet().removeAll(done.retention().keySet());
                 yield Stream.of(Proposal.configure(resource.type(), resource.name(), open));
             }
-            case Change.Restore(var _, var topic, var retention) ->
+            case PlannedChange.Restore(var _, var topic, var retention) ->
                 Stream.of(new Proposal.Restore(
                         TrashClient.id(topic.id()),
                         Proposal.configure(ConfigResource.Type.TOPIC, topic.topic(), retention)));
-            case Change.AddPartitions grown -> Stream.of(new Proposal.AddPartitions(grown.topic()));
-            case Change.AddAcl added -> Stream.of(Proposal.adding(added.acl()));
-            case Change.RemoveAcl removed -> Stream.of(Proposal.removing(removed.acl()));
-            case Change.Members(var _, String group, var users, boolean areAdded) ->
+            case PlannedChange.AddPartitions grown -> Stream.of(new Proposal.AddPartitions(grown.topic()));
+            case PlannedChange.AddAcl added -> Stream.of(Proposal.adding(added.acl()));
+            case PlannedChange.RemoveAcl removed -> Stream.of(Proposal.removing(removed.acl()));
+            case PlannedChange.Members(var _, String group, var users, boolean areAdded) ->
                 Stream.of(areAdded ? new Proposal.AddMembers(group, users) : new Proposal.RemoveMembers(group, users));
-            case Change.CreateTopic _,
-                    Change.Adopt _,
-                    Change.Resize _,
-                    Change.Trash _,
-                    Change.ConfigureSubject _,
-                    Change.Register _,
-                    Change.SetQuota _,
-                    Change.SetPassword _ -> Stream.empty();
+            case PlannedChange.CreateTopic _,
+                    PlannedChange.Adopt _,
+                    PlannedChange.Resize _,
+                    PlannedChange.Trash _,
+                    PlannedChange.ConfigureSubject _,
+                    PlannedChange.Register _,
+                    PlannedChange.SetQuota _,
+                    PlannedChange.SetPassword _ -> Stream.empty();
         };
     }
 

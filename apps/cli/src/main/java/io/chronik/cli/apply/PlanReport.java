@@ -23,7 +23,7 @@ record PlanReport(Output output, Plan plan) {
     void showPlan() {
         if (output.isJson()) return;
         List<String> lines = new ArrayList<>();
-        listed(plan.all(Change.class)).forEach(change -> lines.add(change.text()));
+        listed(plan.all(PlannedChange.class)).forEach(change -> lines.add(change.text()));
         new Costs(plan.access()).lines().forEach(line -> lines.add("access: " + line.text()));
         plan.risks().forEach(risk -> lines.add("warning: " + risk.subject() + ": " + risk.text()));
         plan.notes().forEach(note -> lines.add("note: " + note));
@@ -31,14 +31,14 @@ record PlanReport(Output output, Plan plan) {
         output.out().flush();
     }
 
-    void showOutcome(List<Change> done, boolean wasSent) {
+    void showOutcome(List<PlannedChange> done, boolean wasSent) {
         List<String> errors = plan.problems().stream().distinct().toList();
         errors.forEach(output::warn);
         List<Access> access = plan.access().stream()
                 .map(cost -> new Access(cost.subject(), cost.kind() == Cost.Kind.ACCESS_GAINED, cost.text()))
                 .toList();
         Result result =
-                new Result(listed(plan.all(Change.class)), plan.risks(), access, plan.notes(), errors, listed(done));
+                new Result(listed(plan.all(PlannedChange.class)), plan.risks(), access, plan.notes(), errors, listed(done));
         String planned = Counted.of(result.changes.size(), "change");
         output.show(result, out -> {
             if (wasSent && errors.isEmpty()) out.println(planned + " applied");
@@ -50,7 +50,7 @@ record PlanReport(Output output, Plan plan) {
         });
     }
 
-    private static List<ListedChange> listed(List<Change> changes) {
+    private static List<ListedChange> listed(List<PlannedChange> changes) {
         return changes.stream().map(ListedChange::of).toList();
     }
 }

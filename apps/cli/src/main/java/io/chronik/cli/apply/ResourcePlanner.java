@@ -2,9 +2,9 @@ package io.chronik.cli.apply;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.cli.apply.file.Manifest.GroupEntry;
-import io.chronik.cli.apply.file.Manifest.QuotaEntry;
-import io.chronik.cli.apply.file.Manifest.TopicEntry;
+import io.chronik.cli.apply.file.DeclaredState.GroupEntry;
+import io.chronik.cli.apply.file.DeclaredState.QuotaEntry;
+import io.chronik.cli.apply.file.DeclaredState.TopicEntry;
 import io.chronik.cli.apply.file.Place;
 import io.chronik.cli.security.acl.AclSyntax;
 import io.chronik.cli.security.quota.QuotaOwner;
@@ -13,7 +13,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.protocol.balancing.BalancingRequest;
 import io.chronik.protocol.cost.Cost;
 import io.chronik.protocol.cost.Costs;
-import io.chronik.protocol.cost.Loss;
+import io.chronik.protocol.cost.SettingLoss;
 import io.chronik.protocol.trash.TrashResponse.TrashEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,16 +42,16 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
             Map<String, TrashEntry> trashed,
             Function<TopicEntry, Optional<String>> owners,
             boolean hasCosts) {
-        List<Change> restored = new ArrayList<>();
-        List<Change> created = new ArrayList<>();
-        List<Change> configured = new ArrayList<>();
-        List<Change> grown = new ArrayList<>();
-        List<Change> resized = new ArrayList<>();
+        List<PlannedChange> restored = new ArrayList<>();
+        List<PlannedChange> created = new ArrayList<>();
+        List<PlannedChange> configured = new ArrayList<>();
+        List<PlannedChange> grown = new ArrayList<>();
+        List<PlannedChange> resized = new ArrayList<>();
         for (TopicEntry topic : wanted) {
             Place place = topic.place();
             String name = topic.name();
             TopicState now = existing.get(name);
-            Change.Configure configure = configure(
+            PlannedChange.Configure configure = configure(
                     place,
                     new ConfigResource(ConfigResource.Type.TOPIC, name),
                     now == null ? Map.of() : now.configs(),
@@ -59,11 +59,11 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
             TrashEntry deleted = trashed.get(name);
             if (now == null && deleted != null) {
                 Map<String, Optional<String>> retention = new TreeMap<>();
-                if (resetsUnlisted) Loss.RETAINING.forEach(setting -> retention.put(setting, Optional.empty()));
+                if (resetsUnlisted) SettingLoss.RETAINING.forEach(setting -> retention.put(setting, Optional.empty()));
                 retention.putAll(topic.configs());
-                retention.keySet().retainAll(Loss.RETAINING);
+                retention.keySet().retainAll(SettingLoss.RETAINING);
                 if (!hasCosts) retention.values().removeIf(value -> !value.equals(Optional.of("-1")));
-                restored.add(new Change.Restore(place, deleted, retention));
+                restored.add(new PlannedChange.Restore(place, deleted, retention));
                 if (topic.partitions().orElse(0) > deleted.partitions() && deleted.sizeBytes() > 0)
                     plan.risks().add(Risk.of(Cost.ofMorePartitions(name, Cost.UNCOUNTED), Risk.REPARTITION));
                 if (topic.partitions().orElse(Integer.MAX_VALUE) < deleted.partitions())
@@ -79,7 +79,7 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
                         new NewTopic(name, topic.partitions(), topic.replicas().map(Integer::shortValue));
                 Map<String, String> configs = OwnSettings.after(Map.of(), configure.values());
                 owners.apply(topic).ifPresent(owner -> configs.put(ApplyOwner.SETTING, owner));
-                created.add(new Change.CreateTopic(place, fresh.configs(configs)));
+                created.add(new PlannedChange.CreateTopic(place, fresh.configs(configs)));
                 continue;
             }
             if (deleted != null)
@@ -90,14 +90,14 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
             if (!configure.values().isEmpty()) configured.add(configure);
             int partitions = topic.partitions().orElse(now.partitions());
             if (partitions > now.partitions())
-                grown.add(new Change.AddPartitions(place, name, now.partitions(), partitions));
+                grown.add(new PlannedChange.AddPartitions(place, name, now.partitions(), partitions));
             if (partitions < now.partitions())
                 plan.reject(
                         place,
                         "topic " + name + " has " + now.partitions()
                                 + " partitions and cannot have fewer, because a topic is never recreated");
             if (topic.replicas().isPresent() && !topic.replicas().equals(now.replicas()))
-                resized.add(new Change.Resize(
+                resized.add(new PlannedChange.Resize(
                         place, name, now.replicas(), topic.replicas().get(), minInSync(configure)));
         }
         List.of(restored, created, configured, grown, resized).forEach(plan::step);
@@ -117,7 +117,7 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
                 .map(Cost::subject)
                 .collect(Collectors.toSet());
         plan.step(pruned.stream()
-                .map(name -> new Change.Trash(PRUNE, name, !forGood.contains(name)))
+                .map(name -> new PlannedChange.Trash(PRUNE, name, !forGood.contains(name)))
                 .toList());
     }
 
@@ -138,11 +138,11 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
             Map<String, Optional<String>> values =
                     unlisted(quota.place(), "quota " + quota.owner(), own, quota.limits());
             values.putAll(OwnSettings.changes(ConfigResource.Type.UNKNOWN, own, quota.limits()));
-            if (!values.isEmpty()) plan.step(List.of(new Change.SetQuota(quota.place(), quota.owner(), own, values)));
+            if (!values.isEmpty()) plan.step(List.of(new PlannedChange.SetQuota(quota.place(), quota.owner(), own, values)));
         }
     }
 
-    private Change.Configure configure(
+    private PlannedChange.Configure configure(
             Place place, ConfigResource resource, Map<String, String> own, Map<String, Optional<String>> wanted) {
         wanted.forEach((name, value) -> {
             if (OwnSettings.isOfOthers(name))
@@ -156,7 +156,7 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
         Map<String, Optional<String>> values =
                 unlisted(place, AclSyntax.lower(resource.type()) + " " + resource.name(), own, wanted);
         values.putAll(OwnSettings.changes(resource.type(), own, wanted));
-        return new Change.Configure(place, resource, own, values);
+        return new PlannedChange.Configure(place, resource, own, values);
     }
 
     private Map<String, Optional<String>> unlisted(
@@ -173,7 +173,7 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
         return resets;
     }
 
-    private static Optional<Integer> minInSync(Change.Configure change) {
+    private static Optional<Integer> minInSync(PlannedChange.Configure change) {
         return Optional.ofNullable(change.values().get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG))
                 .map(value -> value.filter(text -> text.matches("[0-9]{1,9}"))
                         .map(Integer::valueOf)

@@ -3,8 +3,8 @@ package io.chronik.cli.apply;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.admin.schema.Subjects;
 import io.chronik.admin.schema.migration.CopiedConfig;
-import io.chronik.cli.apply.file.Manifest;
-import io.chronik.cli.apply.file.Manifest.SubjectEntry;
+import io.chronik.cli.apply.file.DeclaredState;
+import io.chronik.cli.apply.file.DeclaredState.SubjectEntry;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.SchemaReference;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ final class SchemaPlanner {
     private int version(SubjectEntry entry, SchemaDefinition written, Progress subject) {
         String name = entry.subject();
         List<SchemaReference> references = new ArrayList<>();
-        for (Manifest.Reference each : entry.references())
+        for (DeclaredState.Reference each : entry.references())
             references.add(new SchemaReference(each.name(), each.subject(), resolve(each, name)));
         SchemaDefinition schema = written.withReferences(references);
         Optional<Integer> known = draft.find(name, schema);
@@ -98,7 +98,7 @@ final class SchemaPlanner {
         Optional<String> rejection = draft.rejection(name, schema, draft.versions(name), draft.config(name));
         if (rejection.isPresent()) throw new Failure(rejection.get());
         int version = draft.add(name, schema);
-        plan.step(List.of(new Change.Register(entry.place(), name, version, schema)));
+        plan.step(List.of(new PlannedChange.Register(entry.place(), name, version, schema)));
         return version;
     }
 
@@ -115,7 +115,7 @@ final class SchemaPlanner {
                 && !draft.ownConfig(name).entrySet().containsAll(lifted);
     }
 
-    private int resolve(Manifest.Reference reference, String referrer) {
+    private int resolve(DeclaredState.Reference reference, String referrer) {
         String name = Subjects.resolve(reference.subject(), referrer);
         Progress target = subjects.getOrDefault(name, new Progress());
         int number = reference.number();
@@ -152,7 +152,7 @@ final class SchemaPlanner {
         if (values.containsValue(Optional.empty()) && !unlisted.isEmpty())
             throw new Failure("the registry resets only a whole config, so list the settings that stay too: "
                     + String.join(", ", unlisted));
-        plan.step(List.of(new Change.ConfigureSubject(entry.place(), entry.subject(), before, values)));
+        plan.step(List.of(new PlannedChange.ConfigureSubject(entry.place(), entry.subject(), before, values)));
         draft.configure(entry.subject(), after);
     }
 }

@@ -1,8 +1,8 @@
 package io.chronik.cli.apply;
 
-import io.chronik.cli.apply.file.Manifest;
-import io.chronik.cli.apply.file.Manifest.OwnerEntry;
-import io.chronik.cli.apply.file.Manifest.TopicEntry;
+import io.chronik.cli.apply.file.DeclaredState;
+import io.chronik.cli.apply.file.DeclaredState.OwnerEntry;
+import io.chronik.cli.apply.file.DeclaredState.TopicEntry;
 import io.chronik.commands.output.Counted;
 import java.io.File;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class TopicOwners {
     }
 
     /// Without this call, as on a cluster that stores no owners, no file adopts or prunes anything.
-    void identifyFiles(Manifest manifest, Supplier<String> newId) {
+    void identifyFiles(DeclaredState manifest, Supplier<String> newId) {
         manifest.all(OwnerEntry.class).forEach(entry -> owners.put(entry.place().file(), entry.name()));
         listed.stream()
                 .collect(Collectors.groupingBy(topic -> topic.place().file(), LinkedHashMap::new, Collectors.toList()))
@@ -101,8 +101,8 @@ final class TopicOwners {
     /// replaces a generated one.
     ///
     /// @param mayTake by name, whether a topic is adopted whoever owns it
-    List<Change.Adopt> adoptions(List<TopicEntry> entries, Predicate<String> mayTake, Collection<String> notes) {
-        List<Change.Adopt> adoptions = new ArrayList<>();
+    List<PlannedChange.Adopt> adoptions(List<TopicEntry> entries, Predicate<String> mayTake, Collection<String> notes) {
+        List<PlannedChange.Adopt> adoptions = new ArrayList<>();
         Map<String, List<String>> ofOthers = new TreeMap<>();
         for (TopicEntry topic : entries) {
             String owner = of(topic).orElse(null);
@@ -112,7 +112,7 @@ final class TopicOwners {
                     || owners.containsValue(before.get())
                     || (isGenerated(before.get()) && !isGenerated(owner))
                     || mayTake.test(topic.name()))
-                adoptions.add(new Change.Adopt(topic.place(), topic.name(), before, owner));
+                adoptions.add(new PlannedChange.Adopt(topic.place(), topic.name(), before, owner));
             else ofOthers.computeIfAbsent(before.get(), _ -> new ArrayList<>()).add(topic.name());
         }
         ofOthers.forEach((owner, names) ->

@@ -6,7 +6,7 @@ import io.chronik.commands.output.OneLine;
 import io.chronik.commands.output.Table;
 import io.chronik.protocol.DurationText;
 import io.chronik.protocol.balancing.ByteSize;
-import io.chronik.tiers.backup.verify.Verification;
+import io.chronik.tiers.backup.verify.BackupVerification;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +43,7 @@ final class BackupText {
         status.problems().forEach(problem -> out.println("problem: " + OneLine.of(problem)));
     }
 
-    static void print(Verification result, long nowMs, PrintWriter out) {
+    static void print(BackupVerification result, long nowMs, PrintWriter out) {
         Fields fields = new Fields(out, WIDTH);
         fields.print("STORE", result.url());
         fields.print("CLUSTER", result.clusterId());
@@ -53,7 +53,7 @@ final class BackupText {
         fields.print("RECORDS", result.records());
         fields.print("SIZE", ByteSize.text(result.sizeBytes()));
         out.println();
-        for (Verification.Problem problem : result.problems()) {
+        for (BackupVerification.Problem problem : result.problems()) {
             out.println(OneLine.of(
                     problem.kind() + " " + problem.topic() + "-" + problem.partition() + " " + problem.object()));
             out.println("  " + OneLine.of(problem.reason()));

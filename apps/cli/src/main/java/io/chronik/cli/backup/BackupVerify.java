@@ -5,7 +5,7 @@ import io.chronik.commands.output.Output;
 import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.verify.BackupVerifier;
-import io.chronik.tiers.backup.verify.Verification;
+import io.chronik.tiers.backup.verify.BackupVerification;
 import io.chronik.tiers.store.NodeStores;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class BackupVerify extends BaseCommand {
                 .map(BackupKey::read)
                 .orElse(null);
         try (NodeStores stores = location.open()) {
-            Verification result = new BackupVerifier(stores).verify(key);
+            BackupVerification result = new BackupVerifier(stores).verify(key);
             output.show(result, out -> BackupText.print(result, System.currentTimeMillis(), out));
             return result.intact() ? 0 : 1;
         }

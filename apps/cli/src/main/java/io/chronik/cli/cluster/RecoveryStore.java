@@ -4,7 +4,7 @@ import io.chronik.cli.backup.BackupLocation;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
-import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.NameList;
 import io.chronik.metadata.state.StateKind;
 import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.objectstore.StoreFailure;
@@ -75,7 +75,7 @@ final class RecoveryStore {
                 names.stream().filter(name -> !InternalTopics.contains(name)).toList();
         List<String> warnings = new ArrayList<>();
         if (!own.isEmpty())
-            warnings.add("The backup has topics that this metadata lacks: " + Names.some(own)
+            warnings.add("The backup has topics that this metadata lacks: " + NameList.some(own)
                     + ". Restore them afterwards with `chronik topic restore NAME --backup`.");
         if (own.size() < names.size())
             warnings.add("The backup has "
@@ -86,7 +86,7 @@ final class RecoveryStore {
                             .collect(Collectors.joining(", "))
                     + " of which this metadata has none. Only a restore of the cluster keeps those.");
         if (!found.trimmedTopics().isEmpty())
-            warnings.add("The object store no longer has the oldest records of " + Names.some(found.trimmedTopics())
+            warnings.add("The object store no longer has the oldest records of " + NameList.some(found.trimmedTopics())
                     + ", so they count as deleted. If it has lost objects, put them back before you recover.");
         return warnings;
     }

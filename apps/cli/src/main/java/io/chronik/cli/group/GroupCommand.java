@@ -19,7 +19,7 @@ public final class GroupCommand extends CommandGroup {
                 new GroupList(),
                 new GroupDescribe(),
                 new GroupConfigure(),
-                new GroupTimeline(),
+                new GroupTimelineCommand(),
                 new GroupTopology(),
                 new GroupReset(),
                 new GroupDeleteOffsets(),

@@ -19,7 +19,7 @@ public final class NodeCommand extends CommandGroup {
     public NodeCommand() {
         super(
                 new NodeList(),
-                new NodeDisk(),
+                new NodeDiskCommand(),
                 new NodeCheck(),
                 new NodeDrain(),
                 new NodeRemove(),

@@ -1,7 +1,7 @@
 package io.chronik.cli.node;
 
 import io.chronik.cli.seed.Demo;
-import io.chronik.commands.output.Version;
+import io.chronik.commands.output.BuildVersion;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
@@ -139,7 +139,7 @@ public final class NodeProcess {
     }
 
     private void banner() {
-        out.println("Chronik " + Version.withCommit() + ", node " + config.nodeId() + ", data in "
+        out.println("Chronik " + BuildVersion.withCommit() + ", node " + config.nodeId() + ", data in "
                 + config.storage().directory().toAbsolutePath().normalize());
         out.flush();
     }

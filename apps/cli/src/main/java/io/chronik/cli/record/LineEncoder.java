@@ -14,12 +14,12 @@ record LineEncoder(@Nullable RecordEncoder keys, @Nullable RecordEncoder values)
     /// Returns empty for a blank line between JSON lines.
     ///
     /// @throws Failure that names the line and the field
-    Optional<RecordReader.Line> encode(RecordReader.Line line, long lineNumber, boolean linesHaveKeys) {
+    Optional<LineRecordReader.Line> encode(LineRecordReader.Line line, long lineNumber, boolean linesHaveKeys) {
         if (keys == null && values == null) return Optional.of(line);
         byte[] value = line.value();
         if (values != null && !linesHaveKeys && value != null && new String(value, UTF_8).isBlank())
             return Optional.empty();
-        return Optional.of(new RecordReader.Line(
+        return Optional.of(new LineRecordReader.Line(
                 encode(keys, line.key(), "line " + lineNumber + ": the key "),
                 encode(values, value, "line " + lineNumber + ": the value ")));
     }

@@ -176,7 +176,7 @@ public final class ProduceCommand extends ConnectedCommand {
                     stopped = invalid;
                 }
             } else {
-                RecordReader reader = new RecordReader(in, syntax());
+                LineRecordReader reader = new LineRecordReader(in, syntax());
                 stopped = sendLines(producer, () -> nextLine(reader, encoder), parsedHeaders, report);
                 firstNonUtf8Line = reader.firstLineOfNoText();
             }
@@ -225,9 +225,9 @@ public final class ProduceCommand extends ConnectedCommand {
         }
     }
 
-    private Optional<RecordReader.Line> nextLine(RecordReader reader, LineEncoder encoder) {
-        for (Optional<RecordReader.Line> line = reader.next(); line.isPresent(); line = reader.next()) {
-            Optional<RecordReader.Line> record =
+    private Optional<LineRecordReader.Line> nextLine(LineRecordReader reader, LineEncoder encoder) {
+        for (Optional<LineRecordReader.Line> line = reader.next(); line.isPresent(); line = reader.next()) {
+            Optional<LineRecordReader.Line> record =
                     encoder.encode(line.get(), reader.lineNumber(), !keyDelimiter.isEmpty());
             if (record.isPresent()) return record;
         }
@@ -235,7 +235,7 @@ public final class ProduceCommand extends ConnectedCommand {
     }
 
     /// @throws Failure if any record is not valid
-    private Supplier<Optional<RecordReader.Line>> checkedRecords(InputFile input, LineEncoder encoder) {
+    private Supplier<Optional<LineRecordReader.Line>> checkedRecords(InputFile input, LineEncoder encoder) {
         byte[] fixedKey = key == null ? null : encoder.encodeKey(key);
         List<String> notices = new ArrayList<>();
         RecordSource records = format.records(input, encoder, notices::add);
@@ -243,7 +243,7 @@ public final class ProduceCommand extends ConnectedCommand {
         notices.forEach(notice -> output.err().println("chronik: " + notice));
         RecordSource.Cursor cursor = records.open();
         return () -> cursor.next()
-                .map(entry -> new RecordReader.Line(fixedKey == null ? entry.key() : fixedKey, entry.value()));
+                .map(entry -> new LineRecordReader.Line(fixedKey == null ? entry.key() : fixedKey, entry.value()));
     }
 
     private Supplier<List<Header>> headersOfRecord() {
@@ -318,7 +318,7 @@ public final class ProduceCommand extends ConnectedCommand {
 
     private @Nullable Failure sendLines(
             Producer<byte[], byte[]> producer,
-            Supplier<Optional<RecordReader.Line>> lines,
+            Supplier<Optional<LineRecordReader.Line>> lines,
             Supplier<List<Header>> headers,
             ProduceReport report) {
         return sendAll(
@@ -376,10 +376,10 @@ public final class ProduceCommand extends ConnectedCommand {
         return properties;
     }
 
-    private RecordReader.Syntax syntax() {
+    private LineRecordReader.Syntax syntax() {
         byte[] delimiter = keyDelimiter.replace("\\t", "\t").getBytes(UTF_8);
-        RecordReader.Lines lines = raw ? RecordReader.Lines.RAW : RecordReader.Lines.TEXT;
-        return new RecordReader.Syntax(lines, delimiter, key == null ? null : key.getBytes(UTF_8), tombstone);
+        LineRecordReader.Lines lines = raw ? LineRecordReader.Lines.RAW : LineRecordReader.Lines.TEXT;
+        return new LineRecordReader.Syntax(lines, delimiter, key == null ? null : key.getBytes(UTF_8), tombstone);
     }
 
     private InputStream open() throws IOException {

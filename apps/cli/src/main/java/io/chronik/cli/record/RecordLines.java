@@ -37,12 +37,12 @@ final class RecordLines {
             "valueMessage");
     private static final List<String> HEADER_FIELDS = List.of("key", "value", "valueEncoding");
 
-    private final RecordReader lines;
+    private final LineRecordReader lines;
     private final String topic;
     private final RecordEncoders encoders;
 
     RecordLines(InputStream in, String topic, RecordEncoders encoders) {
-        lines = new RecordReader(in, new RecordReader.Syntax(RecordReader.Lines.TEXT, new byte[0], null, false));
+        lines = new LineRecordReader(in, new LineRecordReader.Syntax(LineRecordReader.Lines.TEXT, new byte[0], null, false));
         this.topic = topic;
         this.encoders = encoders;
     }
@@ -51,7 +51,7 @@ final class RecordLines {
     ///
     /// @throws Failure that names the line
     Optional<ProducerRecord<byte[], byte[]>> next() {
-        for (Optional<RecordReader.Line> line = lines.next(); line.isPresent(); line = lines.next()) {
+        for (Optional<LineRecordReader.Line> line = lines.next(); line.isPresent(); line = lines.next()) {
             byte[] bytes = line.get().value();
             String text = bytes == null ? "" : new String(bytes, UTF_8).replaceFirst("^\\x{feff}", "");
             if (text.isBlank()) continue;

@@ -3,7 +3,7 @@ package io.chronik.cli.record;
 import io.chronik.admin.group.GroupConfig;
 import io.chronik.admin.share.ShareGroupDetails;
 import io.chronik.admin.share.ShareGroupReader;
-import io.chronik.admin.share.ShareGroups;
+import io.chronik.admin.share.ShareGroupLookup;
 import io.chronik.admin.share.ShareOffsets;
 import io.chronik.commands.client.StopSignal;
 import io.chronik.protocol.AdminResults;
@@ -52,7 +52,7 @@ record ShareConsumption(
     /// default that is the start of each partition, as for `consume -g`, unless the group has a setting of its own.
     void prepare(Optional<StartPoint> from) {
         try {
-            ShareGroups.find(admin, group).ifPresentOrElse(known -> warnAboutPosition(known, from), () -> create(from));
+            ShareGroupLookup.find(admin, group).ifPresentOrElse(known -> warnAboutPosition(known, from), () -> create(from));
         } catch (Failure e) {
             if (e.getCause() instanceof GroupIdNotFoundException)
                 throw new Failure("group " + group + " exists and is not a share group; choose another name", e);
@@ -132,7 +132,7 @@ record ShareConsumption(
 
     /// Empty while the group is being created, or while its coordinator moves.
     private List<ShareGroupDetails.Row> rows(ShareGroupReader reader) {
-        Optional<ShareGroupDescription> description = ShareGroups.find(admin, group);
+        Optional<ShareGroupDescription> description = ShareGroupLookup.find(admin, group);
         try {
             return description
                     .map(known -> reader.details(List.of(known), 0).getFirst().partitions())

@@ -1,7 +1,7 @@
 package io.chronik.cli.schema;
 
 import io.chronik.admin.schema.SchemaVersion;
-import io.chronik.admin.schema.migration.Change;
+import io.chronik.admin.schema.migration.ImportStep;
 import io.chronik.admin.schema.migration.Conflict;
 import io.chronik.admin.schema.migration.ImportPlan;
 import io.chronik.commands.output.Output;
@@ -14,19 +14,19 @@ import java.util.Optional;
 record ImportReport(boolean dryRun, List<Row> changes, int unchanged, List<Conflict> conflicts, List<String> notes) {
     /// `value` is a config or a mode, and is missing if that is removed.
     record Row(String action, String subject, Optional<Integer> version, Optional<Integer> id, Optional<String> value) {
-        static Row of(Change change) {
+        static Row of(ImportStep change) {
             return switch (change) {
-                case Change.Add(SchemaVersion version) -> of(version.deleted() ? "add-deleted" : "add", version);
-                case Change.SoftDelete(SchemaVersion version) -> of("soft-delete", version);
-                case Change.ReserveIds(String context, int maxId) ->
+                case ImportStep.Add(SchemaVersion version) -> of(version.deleted() ? "add-deleted" : "add", version);
+                case ImportStep.SoftDelete(SchemaVersion version) -> of("soft-delete", version);
+                case ImportStep.ReserveIds(String context, int maxId) ->
                     new Row(
                             "reserve-ids",
                             context.isEmpty() ? ":.:" : context,
                             Optional.empty(),
                             Optional.of(maxId),
                             Optional.empty());
-                case Change.SetConfig(String subject, Optional<String> json) -> of("config", subject, json);
-                case Change.SetMode(String subject, Optional<String> mode) -> of("mode", subject, mode);
+                case ImportStep.SetConfig(String subject, Optional<String> json) -> of("config", subject, json);
+                case ImportStep.SetMode(String subject, Optional<String> mode) -> of("mode", subject, mode);
             };
         }
 

@@ -25,7 +25,7 @@ public final class SchemaCommand extends CommandGroup {
                 new SchemaCompare(),
                 new SchemaDelete(),
                 new SchemaConfig(),
-                new SchemaImport(),
+                new SchemaImportCommand(),
                 new SchemaExport());
     }
 }

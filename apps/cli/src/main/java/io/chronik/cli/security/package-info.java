@@ -1,4 +1,4 @@
-/// `chronik security`. [SecurityCommand] lists the subcommands, which are in the packages `tls` (certificates),
+/// `chronik security`. [SecurityRootCommand] lists the subcommands, which are in the packages `tls` (certificates),
 /// `user` (SCRAM users), `acl` and `check`.
 @NullMarked
 package io.chronik.cli.security;

@@ -3,7 +3,7 @@ package io.chronik.cli.upgrade;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.UpgradeProgress;
-import io.chronik.commands.output.Version;
+import io.chronik.commands.output.BuildVersion;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.protocol.Failure;
 import java.util.Map;
@@ -38,6 +38,6 @@ record UpgradeReader(ClusterNodes members, UpgradeProgress progress, Map<Integer
     }
 
     UpgradeStatus status(int targetVersion) {
-        return UpgradeStatus.of(members, progress, releases, Version.text(), targetVersion);
+        return UpgradeStatus.of(members, progress, releases, BuildVersion.text(), targetVersion);
     }
 }

@@ -47,15 +47,15 @@ class AccessOrderTest {
                             policy,
                             wanted.stream()
                                     .filter(acl -> !acls.contains(acl))
-                                    .map(acl -> new Change.AddAcl(PLACE, acl))
+                                    .map(acl -> new PlannedChange.AddAcl(PLACE, acl))
                                     .toList(),
                             acls.stream()
                                     .filter(acl -> !wanted.contains(acl))
-                                    .map(acl -> new Change.RemoveAcl(PLACE, acl))
+                                    .map(acl -> new PlannedChange.RemoveAcl(PLACE, acl))
                                     .toList(),
                             GROUPS.stream()
                                     .filter(group -> groups.contains(group) != wantedGroups.contains(group))
-                                    .map(group -> new Change.Members(
+                                    .map(group -> new PlannedChange.Members(
                                             PLACE, group, List.of("ann"), wantedGroups.contains(group)))
                                     .toList())
                     .addTo(plan);
@@ -63,11 +63,11 @@ class AccessOrderTest {
             // Then
             if (!plan.problems().isEmpty()) continue;
             accepted++;
-            for (Change change : plan.all(Change.class)) {
+            for (PlannedChange change : plan.all(PlannedChange.class)) {
                 var _ = switch (change) {
-                    case Change.AddAcl added -> acls.add(added.acl());
-                    case Change.RemoveAcl removed -> acls.remove(removed.acl());
-                    case Change.Members members ->
+                    case PlannedChange.AddAcl added -> acls.add(added.acl());
+                    case PlannedChange.RemoveAcl removed -> acls.remove(removed.acl());
+                    case PlannedChange.Members members ->
                         members.areAdded() ? groups.add(members.group()) : groups.remove(members.group());
                     default -> throw new AssertionError(change);
                 };

@@ -1,9 +1,9 @@
 package io.chronik.cli.schema;
 
 import io.chronik.admin.schema.RegistryTransport;
-import io.chronik.registry.api.Decision;
+import io.chronik.registry.api.RegistryDecision;
 import io.chronik.registry.api.Identity;
-import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.CachingSchemaParser;
 import io.chronik.registry.api.Permissions;
 import io.chronik.registry.api.RegistryApi;
 import io.chronik.registry.state.RegistryState;
@@ -13,12 +13,12 @@ import io.chronik.schemas.protocol.RegistryResponse;
 
 /// The real registry's decisions, without a topic.
 final class MemoryRegistry implements RegistryTransport {
-    private final RegistryApi api = new RegistryApi(new ParsedSchemas(SchemaParser::parse), new Identity("test", "1"));
+    private final RegistryApi api = new RegistryApi(new CachingSchemaParser(SchemaParser::parse), new Identity("test", "1"));
     private RegistryState state = RegistryState.EMPTY;
 
     @Override
     public RegistryResponse send(RegistryRequest request) {
-        Decision decision = api.handle(request, state, Permissions.ALL, 0);
+        RegistryDecision decision = api.handle(request, state, Permissions.ALL, 0);
         state = state.apply(decision.records());
         return decision.response();
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.chronik.admin.schema.RegistryClient;
-import io.chronik.admin.schema.migration.HttpTransport;
+import io.chronik.admin.schema.migration.HttpRegistryTransport;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.protocol.RegistryRequest;
@@ -53,7 +53,7 @@ class SourceConnectionTest {
     @Test
     void aRateLimitedRequestIsRepeatedWithItsCredentialsAndAnEncodedSubject() {
         statuses.add(429);
-        try (HttpTransport transport = transport(authorization("CHRONIK_IMPORT_PASSWORD", "pw", "--user", "ann"))) {
+        try (HttpRegistryTransport transport = transport(authorization("CHRONIK_IMPORT_PASSWORD", "pw", "--user", "ann"))) {
             RegistryRequest request =
                     RegistryRequest.of("GET", "subjects", "a/b ü+", "..").withParameter("p", "&");
 
@@ -65,7 +65,7 @@ class SourceConnectionTest {
     @Test
     void aRedirectIsNotFollowed() {
         statuses.add(302);
-        try (HttpTransport transport = transport(authorization("CHRONIK_IMPORT_TOKEN", "abc"))) {
+        try (HttpRegistryTransport transport = transport(authorization("CHRONIK_IMPORT_TOKEN", "abc"))) {
             assertThatThrownBy(() -> transport.send(RegistryRequest.of("GET", "subjects")))
                     .hasMessageContaining("redirects to /elsewhere");
         }
@@ -74,7 +74,7 @@ class SourceConnectionTest {
 
     @Test
     void aWebPageIsNotTakenForAnEmptyRegistry() {
-        try (HttpTransport transport = transport(Optional.empty())) {
+        try (HttpRegistryTransport transport = transport(Optional.empty())) {
             assertThatThrownBy(() -> RegistrySnapshot.read(new RegistryClient(transport)))
                     .hasMessageContaining("GET /subjects is not that of a schema registry");
         }
@@ -82,7 +82,7 @@ class SourceConnectionTest {
 
     @Test
     void misplacedSecretsAreRejectedWithoutBeingRepeated() {
-        assertThatThrownBy(() -> new HttpTransport(
+        assertThatThrownBy(() -> new HttpRegistryTransport(
                         url().replace("//", "//ann:hunter2@"), Optional.empty(), Optional.empty(), Duration.ZERO))
                 .hasMessageContaining("must not contain credentials")
                 .hasMessageNotContaining("hunter2");
@@ -95,8 +95,8 @@ class SourceConnectionTest {
         return CommandLine.populateCommand(new SourceOptions(), args).authorization(Map.of(variable, value));
     }
 
-    private HttpTransport transport(Optional<String> authorization) {
-        return new HttpTransport(url(), authorization, Optional.empty(), Duration.ofMinutes(1));
+    private HttpRegistryTransport transport(Optional<String> authorization) {
+        return new HttpRegistryTransport(url(), authorization, Optional.empty(), Duration.ofMinutes(1));
     }
 
     private String url() {

@@ -5,7 +5,7 @@ import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.cluster.ReplicationOffer;
 import io.chronik.console.client.ClientPool;
-import io.chronik.console.client.Permissions;
+import io.chronik.console.client.DryRunPermissions;
 import io.chronik.http.Call;
 import io.chronik.http.Route;
 import io.chronik.protocol.balancing.BalancingRequest;
@@ -32,7 +32,7 @@ public record BalancingRoutes(ClientPool clients) {
                         .json(MovesPlan.class, call -> rebalance(call, Route.DRY_RUN.isSet(call))),
                 Route.delete("/v1/balancing/rebalance", WRITE, "Cancels the balancer's moves.")
                         .dryRun(call -> {
-                            Permissions.requireAlterOnCluster(clients, call);
+                            DryRunPermissions.requireAlterOnCluster(clients, call);
                             return List.of("revert the balancer's moves that are in progress, if any");
                         })
                         .action(call -> send(call, new BalancingRequest.Cancel())),

@@ -16,7 +16,7 @@ import io.chronik.admin.cluster.ReplicationOffer;
 import io.chronik.admin.cluster.StopCheck;
 import io.chronik.admin.cluster.UpgradeProgress;
 import io.chronik.console.client.ClientPool;
-import io.chronik.console.client.Permissions;
+import io.chronik.console.client.DryRunPermissions;
 import io.chronik.host.config.HostPort;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
@@ -119,7 +119,7 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
                                 "Stops draining a node, and reverts the moves in progress.")
                         .with(NODE)
                         .dryRun(call -> {
-                            Permissions.requireAlterOnCluster(clients, call);
+                            DryRunPermissions.requireAlterOnCluster(clients, call);
                             return List.of("stop draining node "
                                     + named(call, ClusterNodes.of(clients.admin(call)))
                                             .id());
@@ -255,7 +255,7 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
         Node node = named(call, nodes);
         NodeDrainer drainer = new NodeDrainer(admin, node.id());
         MovePlan plan = drainer.plan(nodes);
-        if (Route.DRY_RUN.isSet(call)) Permissions.requireAlterOnCluster(clients, call);
+        if (Route.DRY_RUN.isSet(call)) DryRunPermissions.requireAlterOnCluster(clients, call);
         else drainer.start(plan, !node.isFenced(), false);
         return new DrainStarted(plan.moves().size(), plan.shrinkingTopics());
     }

@@ -4,7 +4,7 @@ import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.console.client.ClientPool;
-import io.chronik.console.client.Permissions;
+import io.chronik.console.client.DryRunPermissions;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
@@ -79,7 +79,7 @@ public record IdentityRoutes(ClientPool clients) {
     }
 
     private boolean isMember(Call call) {
-        Permissions.requireAlterOnCluster(clients, call);
+        DryRunPermissions.requireAlterOnCluster(clients, call);
         Directory directory = (Directory) send(call, new DescribeDirectory());
         return directory.groups().getOrDefault(group(call), List.of()).contains(user(call));
     }
@@ -91,7 +91,7 @@ public record IdentityRoutes(ClientPool clients) {
                         .filter(each -> each.id().equals(id))
                         .findFirst()
                         .orElseThrow(() -> new HttpError(404, "there is no login " + id));
-        if (!login.user().equals(call.principal().getName())) Permissions.requireAlterOnCluster(clients, call);
+        if (!login.user().equals(call.principal().getName())) DryRunPermissions.requireAlterOnCluster(clients, call);
         return List.of("end the login " + id + " of " + login.user() + ", and close its connections");
     }
 

@@ -17,7 +17,7 @@ import io.chronik.admin.link.Synced;
 import io.chronik.admin.link.ThrottleText;
 import io.chronik.admin.link.TopicPatterns;
 import io.chronik.console.client.ClientPool;
-import io.chronik.console.client.Permissions;
+import io.chronik.console.client.DryRunPermissions;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
@@ -158,7 +158,7 @@ public record LinkRoutes(ClientPool clients) {
     }
 
     private LinkStatus statusForChange(Call call) {
-        Permissions.requireAlterOnCluster(clients, call);
+        DryRunPermissions.requireAlterOnCluster(clients, call);
         return send(call, links -> links.status(name(call)));
     }
 

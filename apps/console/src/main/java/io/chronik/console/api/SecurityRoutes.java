@@ -7,7 +7,7 @@ import io.chronik.admin.security.ListedAcl;
 import io.chronik.admin.security.UserAdmin;
 import io.chronik.base.SubjectAcls;
 import io.chronik.console.client.ClientPool;
-import io.chronik.console.client.Permissions;
+import io.chronik.console.client.DryRunPermissions;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
@@ -131,7 +131,7 @@ public record SecurityRoutes(ClientPool clients) {
     }
 
     private List<String> previewPassword(Call call) {
-        Permissions.requireAlterOnCluster(clients, call);
+        DryRunPermissions.requireAlterOnCluster(clients, call);
         var _ = namedMechanisms(call);
         return List.of(UserAdmin.effectOfReplacing(
                 clients.admin(call), call.parameters().text("user")));
@@ -144,7 +144,7 @@ public record SecurityRoutes(ClientPool clients) {
     }
 
     private List<String> previewUserDeletion(Call call) {
-        Permissions.requireAlterOnCluster(clients, call);
+        DryRunPermissions.requireAlterOnCluster(clients, call);
         String user = call.parameters().text("user");
         return mechanismsOf(call, user).stream()
                 .map(mechanism -> "delete the " + mechanism.mechanismName() + " password of " + user)
@@ -168,7 +168,7 @@ public record SecurityRoutes(ClientPool clients) {
     }
 
     private List<String> previewAclAddition(Call call) {
-        Permissions.requireAlterOnCluster(clients, call);
+        DryRunPermissions.requireAlterOnCluster(clients, call);
         return List.of("add " + text(newAcl(call)));
     }
 
@@ -180,7 +180,7 @@ public record SecurityRoutes(ClientPool clients) {
     }
 
     private List<String> previewAclRemoval(Call call) {
-        Permissions.requireAlterOnCluster(clients, call);
+        DryRunPermissions.requireAlterOnCluster(clients, call);
         return List.of("remove " + text(storedAcl(call)));
     }
 

@@ -6,7 +6,7 @@ import io.chronik.admin.share.QueueCounts;
 import io.chronik.admin.share.QueueStatusRequest;
 import io.chronik.admin.share.ShareGroupDetails;
 import io.chronik.admin.share.ShareGroupReader;
-import io.chronik.admin.share.ShareGroups;
+import io.chronik.admin.share.ShareGroupLookup;
 import io.chronik.base.Cap;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
@@ -92,16 +92,16 @@ public record ShareGroupRoutes(ClientPool clients) {
     }
 
     private ShareGroupList list(Call call) {
-        return page(call, ShareGroups.allNames(clients.admin(call)), group -> group);
+        return page(call, ShareGroupLookup.allNames(clients.admin(call)), group -> group);
     }
 
     private ShareGroupList ofTopic(Call call) {
         Admin admin = clients.admin(call);
         String topic = TopicRoutes.named(admin, call).name();
         Stream<String> consuming = GROUPS_PER_REQUEST
-                .split(ShareGroups.allNames(admin).toList())
+                .split(ShareGroupLookup.allNames(admin).toList())
                 .stream()
-                .flatMap(names -> read(call, reader -> reader.offsets(ShareGroups.describe(admin, names))).stream())
+                .flatMap(names -> read(call, reader -> reader.offsets(ShareGroupLookup.describe(admin, names))).stream())
                 .filter(entry -> entry.id().topic().equals(topic))
                 .map(entry -> entry.id().group())
                 .distinct();
@@ -110,7 +110,7 @@ public record ShareGroupRoutes(ClientPool clients) {
 
     private ShareGroupList page(Call call, Stream<String> names, UnaryOperator<ShareGroupDetails> part) {
         Function<List<String>, List<ShareGroupRow>> rows = some -> {
-            List<ShareGroupDescription> groups = ShareGroups.describe(clients.admin(call), some);
+            List<ShareGroupDescription> groups = ShareGroupLookup.describe(clients.admin(call), some);
             return read(call, reader -> reader.details(groups, 0)).stream()
                     .map(part)
                     .map(ShareGroupRow::of)
@@ -122,7 +122,7 @@ public record ShareGroupRoutes(ClientPool clients) {
 
     private ShareGroupView describe(Call call) {
         ShareGroupDescription group =
-                ShareGroups.named(clients.admin(call), call.parameters().text("group"));
+                ShareGroupLookup.named(clients.admin(call), call.parameters().text("group"));
         ShareGroupDetails details =
                 read(call, reader -> reader.details(List.of(group), MAX_HOLDS)).getFirst();
         return new ShareGroupView(details, System.currentTimeMillis(), group.authorizedOperations());

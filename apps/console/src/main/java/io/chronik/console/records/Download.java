@@ -21,7 +21,7 @@ final class Download implements Response.Body {
 
     private final ScanScheduler scans;
     private final ResponseBuffers buffers;
-    private final TopicAccess topic;
+    private final TopicLeaders topic;
     private final List<RecordPosition> positions;
     private final ExportFormat format;
     private Response.Body part = _ -> {};
@@ -30,7 +30,7 @@ final class Download implements Response.Body {
     Download(
             ScanScheduler scans,
             ResponseBuffers buffers,
-            TopicAccess topic,
+            TopicLeaders topic,
             List<RecordPosition> positions,
             ExportFormat format) {
         this.scans = scans;

@@ -63,8 +63,8 @@ public final class RecordRoutes {
                     "The `cursor` of the previous response, to continue from there."),
             Parameter.integer("partition", "Searches only this partition."),
             Parameter.text("filter", "A filter, as for `chronik consume --filter`."),
-            TopicAccess.ISOLATION,
-            TopicAccess.RAW,
+            TopicLeaders.ISOLATION,
+            TopicLeaders.RAW,
             Parameter.integer("limit", "The maximum number of records, from 1 to 1000. Default: 50."),
             Parameter.integer("maxBytes", "Stops after scanning this many bytes. Default: 1 GiB."),
             Parameter.integer("maxMs", "Stops after this many milliseconds, at most 30000. Default: 10000."));
@@ -127,8 +127,8 @@ public final class RecordRoutes {
                         .with(
                                 TOPIC,
                                 Parameter.of("at", Parameter.Type.LONG_TEXT, "`PARTITION:OFFSET`."),
-                                TopicAccess.ISOLATION,
-                                TopicAccess.RAW)
+                                TopicLeaders.ISOLATION,
+                                TopicLeaders.RAW)
                         .raw(List.of(BodyType.json(FoundRecord.class)), this::read),
                 Route.post("/v1/topics/{topic}/export", READ, "Exports up to 1000 complete records.")
                         .with(
@@ -180,7 +180,7 @@ public final class RecordRoutes {
         Duration maxTime =
                 Duration.ofMillis(parameters.number("maxMs", 1, MAX_SCAN_MS).orElse(DEFAULT_SCAN_MS));
 
-        TopicAccess topic = TopicAccess.of(clients, call);
+        TopicLeaders topic = TopicLeaders.of(clients, call);
         Search.Query query = new Search.Query(filter, backwards, limit, PREVIEW_BYTES, topic.decoding());
         Set<TopicPartition> partitions = parameters
                 .number("partition", 0, Integer.MAX_VALUE)
@@ -226,7 +226,7 @@ public final class RecordRoutes {
     }
 
     private static List<Search.OffsetRange> ranges(
-            TopicAccess topic,
+            TopicLeaders topic,
             NodeClient client,
             Map<Integer, Long> start,
             Map<TopicPartition, Long> bounds,
@@ -258,7 +258,7 @@ public final class RecordRoutes {
     }
 
     private Response download(Call call, List<RecordPosition> positions, ExportFormat format) {
-        return new Download(scans, buffers, TopicAccess.of(clients, call), positions, format).response(MAX_WAIT);
+        return new Download(scans, buffers, TopicLeaders.of(clients, call), positions, format).response(MAX_WAIT);
     }
 
     /// Without a partition, the key chooses one in the same way as in Kafka's Java producer.
@@ -275,7 +275,7 @@ public final class RecordRoutes {
                 new RecordEncoders(
                         new RegistryClient(clients.registry(call)),
                         call.parameters().text(TOPIC.name())));
-        TopicAccess topic = TopicAccess.of(clients, call);
+        TopicLeaders topic = TopicLeaders.of(clients, call);
         ByteBuffer key = requested.record().key();
         int hash = key == null ? ThreadLocalRandom.current().nextInt() : Utils.murmur2(Utils.toArray(key));
         TopicPartition partition = topic.partition(requireNonNullElse(

@@ -1,6 +1,6 @@
 package io.chronik.junit.hosted;
 
-import io.chronik.junit.bridge.Call;
+import io.chronik.junit.bridge.HostedCall;
 import io.chronik.junit.bridge.Directories;
 import io.chronik.junit.bridge.Hosted;
 import io.chronik.junit.bridge.Reply;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// The child process. It serves [Call]s until the test JVM ends, and then deletes the directory in its argument.
+/// The child process. It serves [HostedCall]s until the test JVM ends, and then deletes the directory in its argument.
 public final class HostMain {
     private static final int DELETE_ATTEMPTS = 20;
 
@@ -32,13 +32,13 @@ public final class HostMain {
         System.setOut(System.err);
         Runtime.getRuntime().addShutdownHook(new Thread(host::end));
         try (var calls = new ObjectInputStream(System.in)) {
-            while (calls.readObject() instanceof Call call) new Thread(() -> host.send(host.serve(call))).start();
+            while (calls.readObject() instanceof HostedCall call) new Thread(() -> host.send(host.serve(call))).start();
         } finally {
             host.end();
         }
     }
 
-    private Reply serve(Call call) {
+    private Reply serve(HostedCall call) {
         try {
             Hosted cluster = clusters.computeIfAbsent(
                     call.cluster(), id -> new HostedCluster(directory.resolve("cluster-" + id)));

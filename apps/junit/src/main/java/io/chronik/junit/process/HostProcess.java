@@ -1,6 +1,6 @@
 package io.chronik.junit.process;
 
-import io.chronik.junit.bridge.Call;
+import io.chronik.junit.bridge.HostedCall;
 import io.chronik.junit.bridge.Directories;
 import io.chronik.junit.bridge.Hosted;
 import io.chronik.junit.bridge.Reply;
@@ -79,12 +79,12 @@ public final class HostProcess {
                 Hosted.class.getClassLoader(), new Class<?>[] {Hosted.class}, (proxy, method, arguments) -> {
                     if (method.getDeclaringClass() == Object.class) return method.invoke(this, arguments);
                     List<Object> values = arguments == null ? List.of() : List.of(arguments);
-                    return call(new Call(ids.incrementAndGet(), cluster, method.getName(), values));
+                    return call(new HostedCall(ids.incrementAndGet(), cluster, method.getName(), values));
                 });
     }
 
     /// Ignores interrupts, so that a test that has timed out is still cleaned up.
-    private @Nullable Object call(Call call) {
+    private @Nullable Object call(HostedCall call) {
         CompletableFuture<Reply> future = new CompletableFuture<>();
         pending.put(call.id(), future);
         if (exit == null) send(call);
@@ -100,7 +100,7 @@ public final class HostProcess {
         }
     }
 
-    private synchronized void send(Call call) {
+    private synchronized void send(HostedCall call) {
         try {
             calls.reset();
             calls.writeObject(call);

@@ -57,7 +57,7 @@ public record LinkCredentials(ClusterContext cluster) {
     private byte[] generate(Uuid id) {
         byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
-        if (!KeyFiles.of(cluster).write(id, key))
+        if (!LinkKeyFiles.of(cluster).write(id, key))
             throw new InvalidConfigurationException(
                     "node " + cluster.nodeId() + " cannot store the link's key; see its log");
         askPeers(Key.of(id, Optional.of(key))).forEach(CompletableFuture::join);
@@ -92,11 +92,11 @@ public record LinkCredentials(ClusterContext cluster) {
     private Optional<byte[]> keyOf(SealedProperties secret) {
         Uuid id = secret.keyId();
         if (secret.isDerived()) return operatorKey().map(master -> master.derive(id));
-        return KeyFiles.of(cluster).read(id).or(() -> {
+        return LinkKeyFiles.of(cluster).read(id).or(() -> {
             Optional<byte[]> fetched = askPeers(Key.of(id, Optional.empty())).stream()
                     .flatMap(response -> response.join().flatMap(Key::bytes).stream())
                     .findFirst();
-            fetched.ifPresent(key -> KeyFiles.of(cluster).write(id, key));
+            fetched.ifPresent(key -> LinkKeyFiles.of(cluster).write(id, key));
             return fetched;
         });
     }
@@ -119,7 +119,7 @@ public record LinkCredentials(ClusterContext cluster) {
 
     /// Serves another node's request.
     public void handle(ClientRequest request) {
-        KeyFiles files = KeyFiles.of(cluster);
+        LinkKeyFiles files = LinkKeyFiles.of(cluster);
         CALL.respond(request, key -> {
             if (files.read(key.id()).isEmpty()) key.bytes().ifPresent(bytes -> files.write(key.id(), bytes));
             return Key.of(key.id(), files.read(key.id()));

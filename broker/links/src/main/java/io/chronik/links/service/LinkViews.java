@@ -11,7 +11,7 @@ import io.chronik.links.control.PromotionCheck;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.links.MirrorTransitions;
-import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.NameList;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
@@ -101,7 +101,7 @@ final class LinkViews {
                     .map(Mirror::topic)
                     .toList();
             if (!failed.isEmpty())
-                findings.add("link " + link.name() + " has stopped mirroring " + Names.some(failed) + "; " + advice);
+                findings.add("link " + link.name() + " has stopped mirroring " + NameList.some(failed) + "; " + advice);
             List<Problem> problems = problems(image, link);
             if (problems.isEmpty()) continue;
             String more = problems.size() == 1 ? "" : " (and " + (problems.size() - 1) + " more; " + advice + ")";

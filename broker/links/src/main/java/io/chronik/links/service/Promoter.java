@@ -17,7 +17,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.links.AccessSync;
 import io.chronik.metadata.controller.links.LinkDefinitions;
 import io.chronik.metadata.controller.links.MirrorTransitions;
-import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.NameList;
 import io.chronik.metadata.link.AccessEntry;
 import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.Link;
@@ -103,7 +103,7 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
                         && image.security().acls().contains(acl))
                 .toList();
         if (denials.isEmpty()) return Optional.empty();
-        return Optional.of("These copied ACLs apply here too: " + Names.ofEntries(denials)
+        return Optional.of("These copied ACLs apply here too: " + NameList.ofEntries(denials)
                 + ". If one was only to fence the source, remove it with chronik security acl remove --deny.");
     }
 
@@ -155,7 +155,7 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
                 .toList();
         if (!request.force() || stopped.isEmpty() || groups.isEmpty()) return Optional.empty();
         return Optional.of(
-                "The copying of " + Names.some(stopped) + " had stopped, so the offsets of " + Names.some(groups)
+                "The copying of " + NameList.some(stopped) + " had stopped, so the offsets of " + NameList.some(groups)
                         + " may be from after records that are missing. If a group has written those, move it back with chronik group reset.");
     }
 
@@ -190,7 +190,7 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
                 .toList();
         if (!request.force() || topics.isEmpty()) return Optional.empty();
         return Optional.of("Records that have become older than retention.ms in the stopped mirrors "
-                + Names.some(topics) + " are deleted at the next retention check. Raise it now to keep them.");
+                + NameList.some(topics) + " are deleted at the next retention check. Raise it now to keep them.");
     }
 
     private static List<Promotion.Topic> promoted(List<Mirror> mirrors) {

@@ -22,7 +22,7 @@ record ConnectionProblems(SourceConfig source) {
         if (rejectedSize == HTTP) return subject + " speaks HTTP, not the Kafka protocol; use its Kafka port";
         if (rejectedSize > 0)
             return subject + " sent a response of " + rejectedSize + " bytes, and this node accepts "
-                    + ResponseBuffers.MAX_RESPONSE_BYTES + "; check that this is a Kafka port, or raise the heap";
+                    + SourceBuffers.MAX_RESPONSE_BYTES + "; check that this is a Kafka port, or raise the heap";
         if (hadResponse) return subject + " closed the connection; it may be restarting";
         return subject + " closed the connection before its first response; check that security.protocol ("
                 + source.securityProtocol().name + ") matches its listener"

@@ -35,7 +35,7 @@ public final class SourceAdmin {
                         metadata.updater(),
                         MetadataRecoveryStrategy.REBOOTSTRAP,
                         new DefaultHostResolver(),
-                        new ResponseBuffers(0))
+                        new SourceBuffers(0))
                 .client();
         try {
             return ChronikAdminClients.create(config, metadata, client);

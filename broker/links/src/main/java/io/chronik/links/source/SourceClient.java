@@ -81,7 +81,7 @@ public final class SourceClient implements AutoCloseable {
 
     private final SourceConfig source;
     private final ConnectionProblems problems;
-    private final ResponseBuffers buffers;
+    private final SourceBuffers buffers;
     private final NetworkClient client;
     private final Selector selector;
     private final int requestTimeoutMs;
@@ -99,10 +99,10 @@ public final class SourceClient implements AutoCloseable {
     ///
     /// @throws SourceFailure if the keys cannot be used, or there is no token
     public SourceClient(SourceConfig source, String clientId) {
-        this(source, clientId, new ResponseBuffers(POOLED_BUFFERS));
+        this(source, clientId, new SourceBuffers(POOLED_BUFFERS));
     }
 
-    SourceClient(SourceConfig source, String clientId, ResponseBuffers buffers) {
+    SourceClient(SourceConfig source, String clientId, SourceBuffers buffers) {
         this.buffers = buffers;
         this.source = source;
         this.problems = new ConnectionProblems(source);

@@ -39,7 +39,7 @@ record SourceNetwork(NetworkClient client, Selector selector) {
             MetadataUpdater metadata,
             MetadataRecoveryStrategy recovery,
             HostResolver resolver,
-            ResponseBuffers buffers) {
+            SourceBuffers buffers) {
         Selector selector = new Selector(
                 NetworkReceive.UNLIMITED,
                 config.getLong(AdminClientConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG),

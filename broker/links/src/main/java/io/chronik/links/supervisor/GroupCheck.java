@@ -9,7 +9,7 @@ import io.chronik.links.offsets.SourceOffsets;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceGroups;
 import io.chronik.links.survey.SourceProblem;
-import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.NameList;
 import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.protocol.Failure;
@@ -142,6 +142,6 @@ record GroupCheck(LocalGroups local) {
     }
 
     private static Optional<String> naming(String text, Collection<String> groups) {
-        return groups.isEmpty() ? Optional.empty() : Optional.of(LinkProblems.shortened(text + Names.some(groups)));
+        return groups.isEmpty() ? Optional.empty() : Optional.of(LinkProblems.shortened(text + NameList.some(groups)));
     }
 }

@@ -14,7 +14,7 @@ import io.chronik.links.survey.SourceGroups;
 import io.chronik.links.survey.SourceTopics;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.links.MirrorTopics;
-import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.NameList;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.Link;
@@ -82,7 +82,7 @@ final class GroupOffsetSync {
             problems.add(
                     Problem.ofLink(
                             "Group offsets are held back until the link has copied what the groups may have"
-                                    + " written to " + Names.some(cuts.awaited(ranges, nowMs))
+                                    + " written to " + NameList.some(cuts.awaited(ranges, nowMs))
                                     + ". Check the lag, state and open transactions there. After a failover, groups would repeat records."));
         return problems;
     }
@@ -135,14 +135,14 @@ final class GroupOffsetSync {
                     (cuts.isReleasedUnknown()
                                     ? "An earlier controller has copied the offsets, so they may be"
                                     : "The offsets are")
-                            + " from after records that are missing from " + Names.some(overtaken)
+                            + " from after records that are missing from " + NameList.some(overtaken)
                             + ". If a group has written those, move it back with chronik group reset."));
         SortedSet<String> awaited = cuts.awaited(ranges, nowMs());
         awaited.removeAll(overtaken);
         if (!awaited.isEmpty())
             problems.add(
                     Problem.ofLink("Groups start at earlier offsets than they had at the source, and repeat records,"
-                            + " because they may have written records that are missing from " + Names.some(awaited)
+                            + " because they may have written records that are missing from " + NameList.some(awaited)
                             + "."));
         SortedSet<String> skipping = new TreeSet<>();
         copied.load(decisions).forEach((key, offset) -> {
@@ -266,6 +266,6 @@ final class GroupOffsetSync {
     }
 
     static Problem ofGroups(Collection<String> groups, String text) {
-        return Problem.ofLink((groups.size() == 1 ? "Group " : "Groups ") + Names.some(groups) + ": " + text);
+        return Problem.ofLink((groups.size() == 1 ? "Group " : "Groups ") + NameList.some(groups) + ": " + text);
     }
 }

@@ -3,7 +3,7 @@ package io.chronik.links.supervisor;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceProblem;
 import io.chronik.links.survey.SourceTopics;
-import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.NameList;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.LinkSync.Problem;
@@ -54,7 +54,7 @@ final class SourceGrowth {
             problems.add(new Problem(
                     mirror.topic(),
                     GROWN + (wasCompared ? "the promotion" : "it last responded")
-                            + ", and these records are not in this cluster: " + Names.some(grown)
+                            + ", and these records are not in this cluster: " + NameList.some(grown)
                             + ". Move the remaining producers here."));
         }
         return problems;

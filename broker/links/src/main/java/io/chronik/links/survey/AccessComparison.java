@@ -4,7 +4,7 @@ import io.chronik.admin.link.StateDifference;
 import io.chronik.admin.link.StateDifference.Level;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.links.AccessSync;
-import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.NameList;
 import io.chronik.metadata.link.AccessEntry;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
@@ -114,6 +114,6 @@ final class AccessComparison {
             List<StateDifference> found, Level level, StateKind kind, String text, List<AccessEntry> entries) {
         List<AccessEntry> some =
                 entries.stream().filter(entry -> StateKind.of(entry) == kind).toList();
-        if (!some.isEmpty()) found.add(new StateDifference(level, kind.text(), text + Names.ofEntries(some) + "."));
+        if (!some.isEmpty()) found.add(new StateDifference(level, kind.text(), text + NameList.ofEntries(some) + "."));
     }
 }

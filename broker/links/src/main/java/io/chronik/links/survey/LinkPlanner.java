@@ -15,7 +15,7 @@ import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.links.AccessSync;
 import io.chronik.metadata.controller.links.MirrorConfigs;
 import io.chronik.metadata.controller.links.MirrorTopics;
-import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.NameList;
 import io.chronik.metadata.controller.links.SourceAccess;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.AccessEntry;
@@ -67,7 +67,7 @@ public final class LinkPlanner {
                 count(Link.Synced.QUOTAS, "quota", "quotas", () -> planAccess(security, Link.Synced.QUOTAS, "quota"));
         noteWhatStaysBehind();
         List<Note> all = new ArrayList<>();
-        notes.forEach((note, subjects) -> all.add(new Note(note.kind(), Names.some(subjects), note.text())));
+        notes.forEach((note, subjects) -> all.add(new Note(note.kind(), NameList.some(subjects), note.text())));
         return new LinkPlan(
                 link.name(),
                 link.source().bootstrapServers(),

@@ -8,7 +8,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.links.MirrorConfigs;
-import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.NameList;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.MirrorRules;
@@ -113,7 +113,7 @@ public final class StateComparison {
                         "Valid only at the source, so create new ones for ",
                         new SourceSecurity(source).tokenOwners());
             case SCHEMAS ->
-                new SchemaComparison(cluster, source)
+                new RegistryComparison(cluster, source)
                         .missing().stream()
                                 .map(text -> new StateDifference(Level.MISSING, kind.text(), text))
                                 .toList();
@@ -261,6 +261,6 @@ public final class StateComparison {
     private static List<StateDifference> naming(Level level, StateKind kind, String text, List<String> names) {
         return names.isEmpty()
                 ? List.of()
-                : List.of(new StateDifference(level, kind.text(), text + Names.some(names) + "."));
+                : List.of(new StateDifference(level, kind.text(), text + NameList.some(names) + "."));
     }
 }

@@ -3,9 +3,9 @@ package io.chronik.links.verify;
 import io.chronik.admin.link.verify.ClusterReader;
 import io.chronik.admin.link.verify.ClusterReader.Topic;
 import io.chronik.admin.link.verify.DirectReader;
-import io.chronik.admin.link.verify.LogComparison;
-import io.chronik.admin.link.verify.LogComparison.Mismatch;
-import io.chronik.admin.link.verify.LogComparison.Removals;
+import io.chronik.admin.link.verify.RecordComparison;
+import io.chronik.admin.link.verify.RecordComparison.Mismatch;
+import io.chronik.admin.link.verify.RecordComparison.Removals;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.client.InternalClient;
 import io.chronik.links.mirror.MirrorFailure;
@@ -72,7 +72,7 @@ public final class RecordCheck {
     private <T> T withReaders(
             SourceConfig config, Runnable beforeFetch, BiFunction<ClusterReader, ClusterReader, T> use) {
         Map<String, Object> properties = client.clientProperties(Impersonation.OF_NODE);
-        try (SourceSession source = new SourceSession(config, beforeFetch);
+        try (SourceReaders source = new SourceReaders(config, beforeFetch);
                 Admin admin = Admin.create(properties);
                 NodeClient nodes = new NodeClient(properties)) {
             return use.apply(source.reader(), DirectReader.ofMirror(admin, nodes));
@@ -129,7 +129,7 @@ public final class RecordCheck {
         }
 
         Optional<Mismatch> compare(int index, long fromOffset, Removals removals) {
-            return new LogComparison(source, here, new TopicPartition(name, index), removals)
+            return new RecordComparison(source, here, new TopicPartition(name, index), removals)
                     .compare(Math.max(original.partitions().get(index).start(), fromOffset), endOffset(index))
                     .mismatch();
         }

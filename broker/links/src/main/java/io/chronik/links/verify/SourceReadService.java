@@ -41,7 +41,7 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
     private final Extension<SourceRead, SourceRead.Result> extension = SourceRead.extension();
     private final ClusterContext cluster;
     private final Function<Link, List<StateDifference>> compareState;
-    private @Nullable SourceSession connection;
+    private @Nullable SourceReaders connection;
     private long usedNs;
     private boolean isSweepScheduled;
 
@@ -87,15 +87,15 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
 
     private SourceConfig configOf(Link link) {
         Map<String, String> properties = new HashMap<>(new LinkCredentials(cluster).reveal(link.source()));
-        properties.put("default.api.timeout.ms", Integer.toString(SourceSession.TIMEOUT_MS));
-        properties.put("request.timeout.ms", Integer.toString(SourceSession.TIMEOUT_MS));
+        properties.put("default.api.timeout.ms", Integer.toString(SourceReaders.TIMEOUT_MS));
+        properties.put("request.timeout.ms", Integer.toString(SourceReaders.TIMEOUT_MS));
         return SourceConfig.of(link.source().bootstrapServers(), properties);
     }
 
-    private SourceSession connectionTo(SourceConfig config) {
+    private SourceReaders connectionTo(SourceConfig config) {
         if (connection != null && connection.config().equals(config)) return connection;
         disconnect();
-        connection = new SourceSession(config, () -> {});
+        connection = new SourceReaders(config, () -> {});
         if (!isSweepScheduled) scheduleSweep();
         return connection;
     }

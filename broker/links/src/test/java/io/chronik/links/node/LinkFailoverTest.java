@@ -9,7 +9,7 @@ import io.chronik.admin.link.LinkSpec;
 import io.chronik.admin.link.Promotion;
 import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
-import io.chronik.links.secret.KeyFiles;
+import io.chronik.links.secret.LinkKeyFiles;
 import io.chronik.links.secret.SealedProperties;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
@@ -57,7 +57,7 @@ class LinkFailoverTest {
                     .orElseThrow();
             try (LinkClient links = new LinkClient(Map.of("bootstrap.servers", LocalCluster.address(other)))) {
                 links.create("dr", LinkSpec.of(source.address(), Map.of("client.id", "needs-the-key")));
-                Path keys = KeyFiles.of(other.context().cluster()).directory();
+                Path keys = LinkKeyFiles.of(other.context().cluster()).directory();
                 Path key = keys.resolve(SealedProperties.of(other.context()
                                         .image()
                                         .links()

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /// Checks and applies acknowledgements, with Kafka's error codes. All of them are checked before any is applied.
-record Acknowledgements(RunTable table, Lifecycle lifecycle, Totals totals) {
+record Acknowledgements(RunTable table, RecordLifecycle lifecycle, Totals totals) {
     /// The checks that need no state.
     static Optional<Rejected> validate(List<Acknowledgement> batches) {
         long previousLast = -1;

@@ -7,7 +7,7 @@ import io.chronik.queues.partition.scan.LogRead;
 /// A record that crashes its consumer would take its whole batch to the delivery limit. So from half of the limit on,
 /// records are *suspects*: they are delivered apart from others, in groups that halve with each attempt, and alone on
 /// the last one.
-record Dispatch(RunTable table, Lifecycle lifecycle) {
+record Dispatch(RunTable table, RecordLifecycle lifecycle) {
     private static final int MIN_SUSPECT_COUNT = 2;
 
     /// Acquires the ready records in `read`, and finishes those that the log no longer has.

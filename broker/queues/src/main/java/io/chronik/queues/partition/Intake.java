@@ -13,7 +13,7 @@ final class Intake {
     private static final long MAX_EXCESS_RECORDS = 10_000;
 
     private final Window window;
-    private final Lifecycle lifecycle;
+    private final RecordLifecycle lifecycle;
     private final DueIndex dueIndex;
     private final KeyQueues keys;
     private final Journal journal;
@@ -24,7 +24,7 @@ final class Intake {
     /// The end of a compacted batch whose records must be read.
     private long sparseEndOffset;
 
-    Intake(Window window, Lifecycle lifecycle, DueIndex dueIndex, KeyQueues keys, Journal journal) {
+    Intake(Window window, RecordLifecycle lifecycle, DueIndex dueIndex, KeyQueues keys, Journal journal) {
         this.window = window;
         this.lifecycle = lifecycle;
         this.dueIndex = dueIndex;

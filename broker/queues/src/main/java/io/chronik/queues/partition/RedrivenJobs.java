@@ -29,7 +29,7 @@ public final class RedrivenJobs {
     private static final long ENTRY_BYTES = 160;
 
     private final RunTable table;
-    private final Lifecycle lifecycle;
+    private final RecordLifecycle lifecycle;
 
     /// The letters that wait for room, ranked by original offset, for the start of each dead-letter partition.
     private final Map<LetterId, OffsetHeap> parked = new TreeMap<>();
@@ -44,7 +44,7 @@ public final class RedrivenJobs {
     /// The letters of the records from this offset on were left out, because there was no room to sort them.
     private long omittedOffset = Long.MAX_VALUE;
 
-    RedrivenJobs(RunTable table, Lifecycle lifecycle) {
+    RedrivenJobs(RunTable table, RecordLifecycle lifecycle) {
         this.table = table;
         this.lifecycle = lifecycle;
     }

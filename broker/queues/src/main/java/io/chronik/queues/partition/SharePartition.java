@@ -38,9 +38,9 @@ public final class SharePartition {
     private final KeyQueues keys;
     private final Journal journal;
     private final Window window;
-    private final Lifecycle lifecycle;
+    private final RecordLifecycle lifecycle;
     private final Intake intake;
-    private final Inspection inspection;
+    private final RunInspection inspection;
     private final Dispatch dispatch;
     private final Acknowledgements acknowledgements;
     private final Waits waits;
@@ -57,9 +57,9 @@ public final class SharePartition {
         keys = new KeyQueues(stored.extension().backlogs());
         journal = new Journal(stored, table, dueIndex, keys);
         window = new Window(table, dueIndex, keys, journal, endOffset);
-        lifecycle = new Lifecycle(table, keys, journal, totals, settings, jitterSeed);
+        lifecycle = new RecordLifecycle(table, keys, journal, totals, settings, jitterSeed);
         intake = new Intake(window, lifecycle, dueIndex, keys, journal);
-        inspection = new Inspection(
+        inspection = new RunInspection(
                 table, window, lifecycle, keys, stored.extension().listed());
         redriven = new RedrivenJobs(table, lifecycle);
         dispatch = new Dispatch(table, lifecycle);
@@ -377,7 +377,7 @@ public final class SharePartition {
         return table.heapBytes() + dueIndex.heapBytes() + keys.heapBytes() + redriven.heapBytes();
     }
 
-    public QueueStatus status(long logEndOffset, long nowMs) {
+    public SharePartitionStatus status(long logEndOffset, long nowMs) {
         long unread = Math.max(0, logEndOffset - window.endOffset());
         long oldestDue = Math.min(keys.firstOffset(), unread > 0 ? window.endOffset() : Long.MAX_VALUE);
         long overdue = dueIndex.countDue(nowMs);
@@ -395,10 +395,10 @@ public final class SharePartition {
                 table.countWithRedriven(State.BLOCKED) + keys.backlogCount(),
                 table.countWithRedriven(State.ARCHIVING),
                 journal.deadLetterCount());
-        QueueStatus.Stall stall = window.stall(settings(), unread > 0, overdue + keys.backlogCount() > 0);
-        if (redriven.isBackingOff()) stall = QueueStatus.Stall.BACKING_OFF;
+        SharePartitionStatus.Stall stall = window.stall(settings(), unread > 0, overdue + keys.backlogCount() > 0);
+        if (redriven.isBackingOff()) stall = SharePartitionStatus.Stall.BACKING_OFF;
         boolean restoring = restoreOffset() >= 0;
-        return new QueueStatus(
+        return new SharePartitionStatus(
                 startOffset(), orNone(oldestDue), records, unread, overdue, restoring, stall, holds, totals.copy());
     }
 

@@ -8,7 +8,7 @@ import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.AcknowledgeResult;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.DeadLetterRange;
-import io.chronik.queues.partition.QueueStatus;
+import io.chronik.queues.partition.SharePartitionStatus;
 import io.chronik.queues.partition.SharePartition;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.redrive.RedriveQueue;
@@ -134,7 +134,7 @@ final class ActivePartition {
         RedriveQueue.Delivery returned =
                 redriven.acquire(claim.memberId(), claim.maxRecords(), claim.maxBytes(), claim.atLeastOneBatch());
         if (returned == null) return canAcquire() ? feed.acquire(claim, view, config, nowMs) : Delivery.NOTHING;
-        var slice = new UnsentSlice(
+        var slice = new CountedSlice(
                 returned.records().buffer(),
                 returned.acquired().getFirst().firstOffset(),
                 leadership.context().reads());
@@ -217,7 +217,7 @@ final class ActivePartition {
 
     PartitionStatus status() {
         long endOffset = config.endOffset(view);
-        QueueStatus queue = partition.status(endOffset, nowMs);
+        SharePartitionStatus queue = partition.status(endOffset, nowMs);
         boolean isThrottled =
                 leadership.lane().nowMs() < throttledUntilMs && queue.records().waiting() + redriven.waiting() > 0;
         Optional<Stall> obstacle = writer.failure()

@@ -1,7 +1,7 @@
 package io.chronik.queues.runtime;
 
 import io.chronik.admin.share.QueueStatus.Stall;
-import io.chronik.queues.partition.QueueStatus;
+import io.chronik.queues.partition.SharePartitionStatus;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -16,7 +16,7 @@ public record PartitionStatus(
         TopicIdPartition partition,
         long endOffset,
         QueueConfig config,
-        QueueStatus queue,
+        SharePartitionStatus queue,
         long redriven,
         boolean isCounting,
         Optional<Stall> obstacle) {}

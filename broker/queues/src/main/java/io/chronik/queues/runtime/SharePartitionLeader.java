@@ -36,7 +36,7 @@ public final class SharePartitionLeader {
 
     private sealed interface Stage {
         /// `statuses` is bounded by the requests in flight.
-        record Loading(StateLoader loader, List<CompletableFuture<PartitionStatus>> statuses) implements Stage {}
+        record Loading(ShareStateLoader loader, List<CompletableFuture<PartitionStatus>> statuses) implements Stage {}
 
         record Active(ActivePartition partition) implements Stage {}
 
@@ -60,7 +60,7 @@ public final class SharePartitionLeader {
     SharePartitionLeader(Leadership leadership, Runnable onClosed) {
         this.leadership = leadership;
         this.onClosed = onClosed;
-        this.stage = new Stage.Loading(new StateLoader(leadership, this), new ArrayList<>());
+        this.stage = new Stage.Loading(new ShareStateLoader(leadership, this), new ArrayList<>());
         this.usedMs = leadership.lane().nowMs();
     }
 

@@ -45,7 +45,7 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
     private final StateRecords states;
     private final CallOrder order;
     private final KnownTopics topics;
-    private final Pruning pruning;
+    private final StatePruning pruning;
     private final Time time;
     private final MemoryPool memory;
     private final Runnable onLoaded;
@@ -58,7 +58,7 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
             StateService.Context node,
             StateRecords states,
             CallOrder order,
-            Pruning pruning,
+            StatePruning pruning,
             Time time,
             Runnable onLoaded) {
         this.states = states;
@@ -98,7 +98,7 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
         countedBytes = bytes;
     }
 
-    Pruning pruning() {
+    StatePruning pruning() {
         return pruning;
     }
 

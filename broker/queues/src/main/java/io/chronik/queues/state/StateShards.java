@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /// The share coordinator for one incarnation of the state topic: a [StateShard] for each partition that this node
-/// leads, on Kafka's coordinator runtime. It also runs their [Pruning]. Any thread.
+/// leads, on Kafka's coordinator runtime. It also runs their [StatePruning]. Any thread.
 final class StateShards implements CoordinatorShards {
     static final String NAME = "share-coordinator";
 
@@ -64,7 +64,7 @@ final class StateShards implements CoordinatorShards {
         this.settings = settings;
         this.runtime = runtime(threads);
         every(settings.library().shareCoordinatorTopicPruneIntervalMs(), this::sweep);
-        every(Pruning.DISK_CHECK_MS, this::pruneForSpace);
+        every(StatePruning.DISK_CHECK_MS, this::pruneForSpace);
     }
 
     private CoordinatorRuntime<StateShard, CoordinatorRecord> runtime(RuntimeThreads threads) {
@@ -91,7 +91,7 @@ final class StateShards implements CoordinatorShards {
     private StateShard shard(TopicPartition partition, StateRecords states) {
         Runnable onGrown =
                 () -> prune(partition, write(partition, shard -> shard.pruning().snapshotsBehind()));
-        Pruning pruning = new Pruning(
+        StatePruning pruning = new StatePruning(
                 states, ports.time(), settings.library().shareCoordinatorColdPartitionSnapshotIntervalMs(), onGrown);
         CallOrder order = requireNonNull(orders.get(partition.partition()));
         return new StateShard(node, states, order, pruning, ports.time(), () -> rewind(partition));

@@ -59,7 +59,7 @@ final class StatusView {
     /// Whether the leader is reading records that may change the figures.
     static boolean isScanning(PartitionStatus status) {
         var queue = status.queue();
-        boolean readsOn = queue.stall() == io.chronik.queues.partition.QueueStatus.Stall.NONE;
+        boolean readsOn = queue.stall() == io.chronik.queues.partition.SharePartitionStatus.Stall.NONE;
         return status.obstacle().isEmpty()
                 && (queue.restoring() || status.isCounting() || (readsOn && unexamined(status) > 0));
     }

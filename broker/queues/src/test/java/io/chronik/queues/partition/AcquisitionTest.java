@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.share.QueueStatus.Hold;
 import io.chronik.queues.partition.AcknowledgeResult.Applied;
-import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.SharePartitionStatus.Stall;
 import io.chronik.queues.partition.Totals.Outcome;
 import io.chronik.queues.partition.scan.LogRead;
 import java.util.List;

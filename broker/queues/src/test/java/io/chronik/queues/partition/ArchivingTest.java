@@ -6,7 +6,7 @@ import static io.chronik.queues.partition.Tuning.LOCK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.queues.partition.DeadLetterRange.Cause;
-import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.SharePartitionStatus.Stall;
 import io.chronik.queues.partition.scan.LogRead;
 import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.partition.stored.LetterState;

@@ -10,7 +10,7 @@ import static io.chronik.queues.partition.MemoryLog.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.queues.partition.QueueSettings.Limits;
-import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.SharePartitionStatus.Stall;
 import io.chronik.queues.partition.stored.StoredRange;
 import java.util.Random;
 import org.apache.kafka.common.record.internal.SimpleRecord;

@@ -11,7 +11,7 @@ import io.chronik.admin.share.QueueCounts;
 import io.chronik.base.Backoff;
 import io.chronik.queues.partition.DeadLetterRange.Cause;
 import io.chronik.queues.partition.QueueSettings.Limits;
-import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.SharePartitionStatus.Stall;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,7 +48,7 @@ class DelayedDeliveryTest {
 
         assertThat(queue.fetch()).isEqualTo("0-1x1");
         queue.release(0, 1);
-        assertThat(queue.status().stall()).isEqualTo(QueueStatus.Stall.BACKING_OFF);
+        assertThat(queue.status().stall()).isEqualTo(SharePartitionStatus.Stall.BACKING_OFF);
     }
 
     @Test

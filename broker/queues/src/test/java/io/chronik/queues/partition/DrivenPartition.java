@@ -133,7 +133,7 @@ final class DrivenPartition {
         }
     }
 
-    QueueStatus status() {
+    SharePartitionStatus status() {
         return partition.status(log.endOffset, nowMs);
     }
 

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Backoff;
 import io.chronik.queues.partition.QueueSettings.Limits;
-import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.SharePartitionStatus.Stall;
 import io.chronik.queues.partition.scan.LogRead;
 import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.partition.stored.LetterState;

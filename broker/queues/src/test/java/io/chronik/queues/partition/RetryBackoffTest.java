@@ -5,7 +5,7 @@ import static io.chronik.queues.partition.Tuning.LOCK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Backoff;
-import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.SharePartitionStatus.Stall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -8,7 +8,7 @@ import static io.chronik.queues.partition.Tuning.LOCK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.queues.partition.AcknowledgeResult.Applied;
-import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.SharePartitionStatus.Stall;
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.partition.stored.StoredRange;
 import io.chronik.queues.partition.stored.StoredState;

@@ -10,7 +10,7 @@ import io.chronik.admin.redrive.Redrive;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.base.Backoff;
 import io.chronik.metadata.Command;
-import io.chronik.queues.partition.QueueStatus;
+import io.chronik.queues.partition.SharePartitionStatus;
 import io.chronik.queues.redrive.RedriveQueue.Readiness;
 import java.util.ArrayList;
 import java.util.List;
@@ -213,7 +213,7 @@ class RedriveObstaclesTest {
 
         fixture.acknowledge(leader, "m", 0, RELEASE);
 
-        assertThat(leader.partition.status(3, fixture.lanes.nowMs()).stall()).isEqualTo(QueueStatus.Stall.BACKING_OFF);
+        assertThat(leader.partition.status(3, fixture.lanes.nowMs()).stall()).isEqualTo(SharePartitionStatus.Stall.BACKING_OFF);
     }
 
     @Test

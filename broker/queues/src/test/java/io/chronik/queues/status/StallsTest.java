@@ -1,9 +1,9 @@
 package io.chronik.queues.status;
 
-import static io.chronik.queues.partition.QueueStatus.Stall.BACKING_OFF;
-import static io.chronik.queues.partition.QueueStatus.Stall.PARKED_LIMIT;
-import static io.chronik.queues.partition.QueueStatus.Stall.STATE_WRITES;
-import static io.chronik.queues.partition.QueueStatus.Stall.WINDOW_FULL;
+import static io.chronik.queues.partition.SharePartitionStatus.Stall.BACKING_OFF;
+import static io.chronik.queues.partition.SharePartitionStatus.Stall.PARKED_LIMIT;
+import static io.chronik.queues.partition.SharePartitionStatus.Stall.STATE_WRITES;
+import static io.chronik.queues.partition.SharePartitionStatus.Stall.WINDOW_FULL;
 import static io.chronik.queues.status.Statuses.stalled;
 import static org.assertj.core.api.Assertions.assertThat;
 

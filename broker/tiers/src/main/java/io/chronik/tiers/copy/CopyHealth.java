@@ -14,7 +14,7 @@ final class CopyHealth {
     private final Copier.Ports ports;
     private final ReadOnlyReplica partition;
     private final int leaderEpoch;
-    private final Backlog backlog = new Backlog();
+    private final UploadBacklog backlog = new UploadBacklog();
     private long pendingBytes;
     private long dueSinceMs = -1;
     private @Nullable String failure;

@@ -2,7 +2,7 @@ package io.chronik.tiers.copy;
 
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import io.chronik.tiers.upkeep.UpkeepSettings;
 
 /// How a node copies the partitions that it leads.
@@ -31,7 +31,7 @@ public record CopySettings(
     /// @param recopySlackBytes a compacted partition is copied anew when its copy exceeds twice the log by this much
     public record Sizes(int objectBytes, int blockBytes, int pageSegments, long recopySlackBytes) {
         public static final Sizes DEFAULTS =
-                new Sizes(RemoteSegment.MAX_BYTES, SegmentIndex.BLOCK_BYTES, Manifest.PAGE_SEGMENTS, 16 << 20);
+                new Sizes(RemoteSegment.MAX_BYTES, BlockIndex.BLOCK_BYTES, Manifest.PAGE_SEGMENTS, 16 << 20);
     }
 
     boolean backsUp() {

@@ -85,7 +85,7 @@ final class LedPartition {
         record Running(Runnable cancel) implements Transfer {}
 
         /// The objects are kept until the replica has them or they no longer fit, so a lost response wastes none.
-        record Stored(Uploaded objects, boolean replacesCopy) implements Transfer {}
+        record Stored(UploadedObjects objects, boolean replacesCopy) implements Transfer {}
     }
 
     private sealed interface Commit {
@@ -232,7 +232,7 @@ final class LedPartition {
     }
 
     private boolean commitUploaded(RemoteLog log) {
-        if (!(transfer instanceof Transfer.Stored(Uploaded objects, boolean replacesCopy))) return false;
+        if (!(transfer instanceof Transfer.Stored(UploadedObjects objects, boolean replacesCopy))) return false;
         if (log.manifest().equals(objects.next().manifest())) onUploadCommitted(objects, replacesCopy);
         else {
             Optional<RemoteLog> next = objects.onto(log);
@@ -249,7 +249,7 @@ final class LedPartition {
         return false;
     }
 
-    private void onUploadCommitted(Uploaded objects, boolean replacesCopy) {
+    private void onUploadCommitted(UploadedObjects objects, boolean replacesCopy) {
         RemoteLog base = objects.base();
         RemoteSegment first = objects.manifest().segmentsFrom(base.endOffset()).stream()
                 .findFirst()
@@ -462,7 +462,7 @@ final class LedPartition {
         run(step, upkeep.start(writer.context()), () -> {}, result -> {
             if (result.isEmpty()) return;
             RemoteLog next = base.withManifest(Optional.of(result.get().address()));
-            transfer = new Transfer.Stored(new Uploaded(base, next, result.get().manifest()), false);
+            transfer = new Transfer.Stored(new UploadedObjects(base, next, result.get().manifest()), false);
         });
     }
 
@@ -481,7 +481,7 @@ final class LedPartition {
         }));
     }
 
-    private void onUploaded(Situation planned, Step.Copy step, Optional<Uploaded> result) {
+    private void onUploaded(Situation planned, Step.Copy step, Optional<UploadedObjects> result) {
         RemoteLog base = planned.log();
         if (result.isPresent()) transfer = new Transfer.Stored(result.get(), step.replacesCopy());
         else if (!isCurrent(planned)) return;

@@ -49,7 +49,7 @@ final class Upload {
     private final RemoteLog base;
     private final CopySettings.Sizes sizes;
     private final long fromOffset;
-    private final CompletableFuture<Optional<Uploaded>> done = new CompletableFuture<>();
+    private final CompletableFuture<Optional<UploadedObjects>> done = new CompletableFuture<>();
     private volatile boolean isCancelled;
 
     // Each step hands these to the next.
@@ -97,7 +97,7 @@ final class Upload {
     }
 
     /// Completes with nothing if the range has no batch.
-    CompletableFuture<Optional<Uploaded>> start() {
+    CompletableFuture<Optional<UploadedObjects>> start() {
         CompletableFuture<Manifest> previous = appends()
                 ? ports.manifests()
                         .load(partition.id().topicId(), partition.id().partition(), base)
@@ -251,7 +251,7 @@ final class Upload {
         RemoteLog next = RemoteLogs.from(
                 appended, movesStart ? planned.progress().goal().startOffset() : 0, Optional.of(manifest));
         Content content = Content.of(ManifestCodec.encode(manifest, store.url()));
-        put(key, content, () -> done.complete(Optional.of(new Uploaded(base, next, manifest))));
+        put(key, content, () -> done.complete(Optional.of(new UploadedObjects(base, next, manifest))));
     }
 
     private RemoteLog remoteLog(ObjectAddress address) {

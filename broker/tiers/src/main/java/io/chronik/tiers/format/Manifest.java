@@ -22,7 +22,7 @@ public record Manifest(List<Page> pages, List<RemoteSegment> tail, LeaderEpochHi
     public record Page(ObjectAddress address, List<RemoteSegment> segments) {
         public Page {
             segments = List.copyOf(segments);
-            Envelope.require(!segments.isEmpty(), "a page is empty");
+            ObjectEnvelope.require(!segments.isEmpty(), "a page is empty");
             requireOrder(0, segments);
         }
 
@@ -36,7 +36,7 @@ public record Manifest(List<Page> pages, List<RemoteSegment> tail, LeaderEpochHi
         tail = List.copyOf(tail);
         long offset = 0;
         for (Page page : pages) {
-            Envelope.require(page.segments.size() == pages.getFirst().segments.size(), "its pages differ in size");
+            ObjectEnvelope.require(page.segments.size() == pages.getFirst().segments.size(), "its pages differ in size");
             requireOrder(offset, page.segments.subList(0, 1));
             offset = page.endOffset();
         }
@@ -119,7 +119,7 @@ public record Manifest(List<Page> pages, List<RemoteSegment> tail, LeaderEpochHi
     private static void requireOrder(long fromOffset, List<RemoteSegment> segments) {
         long offset = fromOffset;
         for (RemoteSegment segment : segments) {
-            Envelope.require(segment.baseOffset() >= offset, "segments overlap");
+            ObjectEnvelope.require(segment.baseOffset() >= offset, "segments overlap");
             offset = segment.endOffset();
         }
     }

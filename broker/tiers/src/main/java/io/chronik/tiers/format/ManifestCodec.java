@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The bytes of manifests and pages, inside their [Envelope].
+/// The bytes of manifests and pages, inside their [ObjectEnvelope].
 ///
 ///     page:     segments
 ///     manifest: count int32 | (url string | key string)* | segments | count int32 | (epoch int32 | startOffset int64)*
@@ -33,7 +33,7 @@ public final class ManifestCodec {
             try {
                 return new Manifest(read, tail, epochs);
             } catch (IllegalArgumentException invalid) {
-                throw Envelope.MANIFEST.damaged(address, String.valueOf(invalid.getMessage()));
+                throw ObjectEnvelope.MANIFEST.damaged(address, String.valueOf(invalid.getMessage()));
             }
         }
     }
@@ -44,7 +44,7 @@ public final class ManifestCodec {
         int size = TWO_COUNTS + maxBytes(manifest.tail()) + starts.size() * EPOCH_BYTES;
         for (Manifest.Page page : manifest.pages())
             size += maxBytes(page.address().url()) + maxBytes(page.address().key());
-        ByteBuffer out = Envelope.MANIFEST.begin(size).putInt(manifest.pages().size());
+        ByteBuffer out = ObjectEnvelope.MANIFEST.begin(size).putInt(manifest.pages().size());
         for (Manifest.Page page : manifest.pages()) {
             writeUrl(out, page.address().url(), url);
             write(out, page.address().key());
@@ -52,22 +52,22 @@ public final class ManifestCodec {
         write(out, manifest.tail(), url);
         out.putInt(starts.size());
         for (LeaderEpochHistory.Start start : starts) out.putInt(start.epoch()).putLong(start.startOffset());
-        return Envelope.end(out);
+        return ObjectEnvelope.end(out);
     }
 
     public static byte[] encode(Manifest.Page page) {
-        ByteBuffer out = Envelope.PAGE.begin(maxBytes(page.segments()));
+        ByteBuffer out = ObjectEnvelope.PAGE.begin(maxBytes(page.segments()));
         write(out, page.segments(), page.address().url());
-        return Envelope.end(out);
+        return ObjectEnvelope.end(out);
     }
 
     /// `address` is where the bytes were read, with the URL of that store.
     public static Root decodeRoot(byte[] bytes, ObjectAddress address) {
-        return Envelope.MANIFEST.decode(bytes, address, in -> {
+        return ObjectEnvelope.MANIFEST.decode(bytes, address, in -> {
             List<ObjectAddress> pages = new ArrayList<>();
-            for (int left = Envelope.count(in, TWO_COUNTS); left > 0; left--) {
+            for (int left = ObjectEnvelope.count(in, TWO_COUNTS); left > 0; left--) {
                 ObjectAddress page = new ObjectAddress(readUrl(in, address.url()), readString(in));
-                Envelope.require(ObjectKey.parse(page.key()).isPresent(), "the key of a page is malformed");
+                ObjectEnvelope.require(ObjectKey.parse(page.key()).isPresent(), "the key of a page is malformed");
                 pages.add(page);
             }
             return new Root(address, List.copyOf(pages), readSegments(in, address.url()), readEpochs(in));
@@ -76,7 +76,7 @@ public final class ManifestCodec {
 
     /// `address` is where the bytes were read, with the URL of that store.
     public static Manifest.Page decodePage(byte[] bytes, ObjectAddress address) {
-        return Envelope.PAGE.decode(bytes, address, in -> new Manifest.Page(address, readSegments(in, address.url())));
+        return ObjectEnvelope.PAGE.decode(bytes, address, in -> new Manifest.Page(address, readSegments(in, address.url())));
     }
 
     private static List<Location> locations(List<RemoteSegment> segments) {
@@ -121,16 +121,16 @@ public final class ManifestCodec {
 
     private static List<RemoteSegment> readSegments(ByteBuffer in, String url) {
         List<Location> locations = new ArrayList<>();
-        for (int left = Envelope.count(in, TWO_COUNTS); left > 0; left--) {
+        for (int left = ObjectEnvelope.count(in, TWO_COUNTS); left > 0; left--) {
             Location location = new Location(readUrl(in, url), readString(in));
             ObjectKey sample = new ObjectKey(location.directory(), 0, 0, 0, 0, ObjectKey.Kind.SEGMENT);
-            Envelope.require(ObjectKey.parse(sample.toString()).isPresent(), "a directory is malformed");
+            ObjectEnvelope.require(ObjectKey.parse(sample.toString()).isPresent(), "a directory is malformed");
             locations.add(location);
         }
         List<RemoteSegment> segments = new ArrayList<>();
-        for (int left = Envelope.count(in, SEGMENT_BYTES); left > 0; left--) {
+        for (int left = ObjectEnvelope.count(in, SEGMENT_BYTES); left > 0; left--) {
             int location = in.getInt();
-            Envelope.require(location >= 0 && location < locations.size(), "a segment has no location");
+            ObjectEnvelope.require(location >= 0 && location < locations.size(), "a segment has no location");
             segments.add(new RemoteSegment(
                     locations.get(location),
                     in.getLong(),
@@ -151,9 +151,9 @@ public final class ManifestCodec {
     private static LeaderEpochHistory readEpochs(ByteBuffer in) {
         List<LeaderEpochHistory.Start> starts = new ArrayList<>();
         LeaderEpochHistory.Start previous = new LeaderEpochHistory.Start(-1, -1);
-        for (int left = Envelope.count(in, EPOCH_BYTES); left > 0; left--) {
+        for (int left = ObjectEnvelope.count(in, EPOCH_BYTES); left > 0; left--) {
             LeaderEpochHistory.Start start = new LeaderEpochHistory.Start(in.getInt(), in.getLong());
-            Envelope.require(
+            ObjectEnvelope.require(
                     start.epoch() > previous.epoch() && start.startOffset() > previous.startOffset(),
                     "its leader epochs are out of order");
             starts.add(start);
@@ -168,7 +168,7 @@ public final class ManifestCodec {
     }
 
     private static String readString(ByteBuffer in) {
-        byte[] bytes = new byte[Envelope.count(in, 1)];
+        byte[] bytes = new byte[ObjectEnvelope.count(in, 1)];
         in.get(bytes);
         return new String(bytes, StandardCharsets.UTF_8);
     }

@@ -4,7 +4,7 @@ import io.chronik.log.segment.SegmentInfo;
 import io.chronik.metadata.tier.ObjectAddress;
 
 /// A segment object, as its manifest describes it. The object has `dataBytes` of batches and then `indexBytes` of
-/// [SegmentIndex].
+/// [BlockIndex].
 ///
 /// @param baseOffset the segment covers the offsets from here. Its first batch starts later after compaction, and
 ///     earlier if the log started inside that batch.

@@ -19,8 +19,8 @@ public final class SegmentBuilder {
     private final long baseOffset;
     private final int maxBlockBytes;
     private final Map<Long, OpenTransaction> open = new LinkedHashMap<>();
-    private final List<SegmentIndex.Block> blocks = new ArrayList<>();
-    private final List<SegmentIndex.Abort> aborts = new ArrayList<>();
+    private final List<BlockIndex.Block> blocks = new ArrayList<>();
+    private final List<BlockIndex.Abort> aborts = new ArrayList<>();
     private final CRC32C blockCrc = new CRC32C();
     private LeaderEpochHistory epochs = LeaderEpochHistory.EMPTY;
     private long endOffset;
@@ -37,7 +37,7 @@ public final class SegmentBuilder {
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     public record Built(
             RemoteSegment segment,
-            SegmentIndex index,
+            BlockIndex index,
             byte[] indexBytes,
             int crc32c,
             List<OpenTransaction> open,
@@ -54,7 +54,7 @@ public final class SegmentBuilder {
 
     /// `open` are the transactions that are open at `baseOffset`, by first offset.
     public SegmentBuilder(long baseOffset, List<OpenTransaction> open) {
-        this(baseOffset, open, SegmentIndex.BLOCK_BYTES);
+        this(baseOffset, open, BlockIndex.BLOCK_BYTES);
     }
 
     public SegmentBuilder(long baseOffset, List<OpenTransaction> open, int maxBlockBytes) {
@@ -96,10 +96,10 @@ public final class SegmentBuilder {
     public Built build(Location location, int leaderEpoch, long generation, long id, long nowMs) {
         Invariant.check(blockBytes > 0, "a segment has a batch");
         endBlock();
-        SegmentIndex index = new SegmentIndex(blocks, aborts);
+        BlockIndex index = new BlockIndex(blocks, aborts);
         byte[] indexBytes = index.encode();
         long maxTimestamp = blocks.stream()
-                .mapToLong(SegmentIndex.Block::maxTimestamp)
+                .mapToLong(BlockIndex.Block::maxTimestamp)
                 .max()
                 .orElseThrow();
         RemoteSegment segment = new RemoteSegment(
@@ -113,7 +113,7 @@ public final class SegmentBuilder {
                 indexBytes.length,
                 maxTimestamp,
                 lacksTimestamps || maxTimestamp < 0 ? Math.max(maxTimestamp, nowMs) : maxTimestamp,
-                aborts.stream().mapToLong(SegmentIndex.Abort::firstOffset).min().orElse(RemoteSegment.NONE),
+                aborts.stream().mapToLong(BlockIndex.Abort::firstOffset).min().orElse(RemoteSegment.NONE),
                 open.values().stream()
                         .mapToLong(OpenTransaction::firstOffset)
                         .min()
@@ -156,12 +156,12 @@ public final class SegmentBuilder {
         EndMarker.Began began = written.began();
         if (began != null) firstOffset = Math.min(firstOffset, began.firstOffset());
         if (firstOffset < written.offset())
-            aborts.add(new SegmentIndex.Abort(producerId, firstOffset, written.offset()));
+            aborts.add(new BlockIndex.Abort(producerId, firstOffset, written.offset()));
     }
 
     private void endBlock() {
         long blockOffset = blocks.isEmpty() ? baseOffset : blocks.getLast().endOffset();
-        blocks.add(new SegmentIndex.Block(
+        blocks.add(new BlockIndex.Block(
                 sizeBytes - blockBytes, blockBytes, blockOffset, endOffset, blockTimestamp, (int) blockCrc.getValue()));
         blockCrc.reset();
         blockBytes = 0;

@@ -46,10 +46,10 @@ public final class SegmentContent implements Content {
     }
 
     private final class Blocks extends InputStream {
-        private final Iterator<SegmentIndex.Block> blocks =
+        private final Iterator<BlockIndex.Block> blocks =
                 built.index().blocks().iterator();
         private final int maxBlockBytes = built.index().blocks().stream()
-                .mapToInt(SegmentIndex.Block::sizeBytes)
+                .mapToInt(BlockIndex.Block::sizeBytes)
                 .max()
                 .orElseThrow();
 
@@ -80,7 +80,7 @@ public final class SegmentContent implements Content {
         private boolean fill() throws IOException {
             if (buffer.hasRemaining()) return true;
             if (!blocks.hasNext()) return false;
-            SegmentIndex.Block block = blocks.next();
+            BlockIndex.Block block = blocks.next();
             boolean isRead = false;
             try {
                 isRead = isUnchanged(block) || (read(block) && block.matches(buffer.flip()));
@@ -96,7 +96,7 @@ public final class SegmentContent implements Content {
 
         /// Reads the block without verifying its batches, which the scan has done for bytes with this checksum.
         /// Any error is left to the verified read, which reports damage and follows a replaced file.
-        private boolean isUnchanged(SegmentIndex.Block block) {
+        private boolean isUnchanged(BlockIndex.Block block) {
             if (log.damaged()) return false;
             try (LogSlice slice = log.locate(block.baseOffset(), block.endOffset(), block.sizeBytes(), false)) {
                 slice.copyTo(buffer.clear());
@@ -106,7 +106,7 @@ public final class SegmentContent implements Content {
             }
         }
 
-        private boolean read(SegmentIndex.Block block) throws IOException {
+        private boolean read(BlockIndex.Block block) throws IOException {
             buffer.clear().limit(block.sizeBytes());
             for (long offset = block.baseOffset(); buffer.hasRemaining(); ) {
                 int start = buffer.position();

@@ -10,7 +10,7 @@ import io.chronik.log.segment.LogDamaged;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import io.chronik.tiers.store.Stores;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -77,7 +77,7 @@ final class BlockCache {
     }
 
     /// Throws [NotLoaded] or [LogDamaged].
-    SegmentIndex index(TopicIdPartition partition, RemoteSegment segment) {
+    BlockIndex index(TopicIdPartition partition, RemoteSegment segment) {
         return locked(() -> indexOf(entry(partition, segment)));
     }
 
@@ -221,7 +221,7 @@ final class BlockCache {
         });
     }
 
-    private SegmentIndex indexOf(CachedSegment cached) {
+    private BlockIndex indexOf(CachedSegment cached) {
         if (cached.index == null) throw unavailable(cached, Part.INDEX);
         return cached.index;
     }
@@ -277,7 +277,7 @@ final class BlockCache {
     /// Requests the missing blocks from `number` on, and returns what is left of the window after the segment. It waits
     /// until a whole request fits into the window, because requests cost money.
     private long readAhead(CachedSegment cached, int number, long leftBytes, long windowBytes) {
-        List<SegmentIndex.Block> blocks = requireNonNull(cached.index).blocks();
+        List<BlockIndex.Block> blocks = requireNonNull(cached.index).blocks();
         long requestBytes = Math.min(settings.requestBytes(), windowBytes / REQUESTS_AHEAD);
         while (number < blocks.size() && leftBytes > 0) {
             if (cached.parts.containsKey(number)) {
@@ -342,7 +342,7 @@ final class BlockCache {
             synchronized (BlockCache.this) {
                 spare = memory.takeSpare();
             }
-            return spare != null ? spare : new byte[SegmentIndex.BLOCK_BYTES];
+            return spare != null ? spare : new byte[BlockIndex.BLOCK_BYTES];
         }
 
         @Override
@@ -354,7 +354,7 @@ final class BlockCache {
     /// Runs on a thread of the store, which also computes the checksum.
     private void onArrived(String key, Part part, byte[] bytes) {
         try {
-            SegmentIndex index = part.number == Part.INDEX ? SegmentIndex.decode(bytes, part.owner.segment) : null;
+            BlockIndex index = part.number == Part.INDEX ? BlockIndex.decode(bytes, part.owner.segment) : null;
             if (index == null && !part.block().matches(ByteBuffer.wrap(bytes, 0, part.sizeBytes()))) {
                 throw new StoreFailure(
                         StoreFailure.Kind.DAMAGED_OBJECT,
@@ -371,7 +371,7 @@ final class BlockCache {
         }
     }
 
-    private void onLoaded(Part part, byte[] bytes, @Nullable SegmentIndex index) {
+    private void onLoaded(Part part, byte[] bytes, @Nullable BlockIndex index) {
         if (part.settled) return;
         part.settled = true;
         downloadedBytes += part.sizeBytes();

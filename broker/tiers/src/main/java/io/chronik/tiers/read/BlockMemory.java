@@ -1,6 +1,6 @@
 package io.chronik.tiers.read;
 
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -45,12 +45,12 @@ final class BlockMemory {
     }
 
     private static long costOf(Part block) {
-        return (long) (isFull(block.sizeBytes()) ? SegmentIndex.BLOCK_BYTES : block.sizeBytes()) + OVERHEAD_BYTES;
+        return (long) (isFull(block.sizeBytes()) ? BlockIndex.BLOCK_BYTES : block.sizeBytes()) + OVERHEAD_BYTES;
     }
 
     /// Whether a block of this size is kept in an array of the standard size, which can be used again.
     static boolean isFull(int sizeBytes) {
-        return sizeBytes > SegmentIndex.BLOCK_BYTES / 4 * 3 && sizeBytes <= SegmentIndex.BLOCK_BYTES;
+        return sizeBytes > BlockIndex.BLOCK_BYTES / 4 * 3 && sizeBytes <= BlockIndex.BLOCK_BYTES;
     }
 
     byte @Nullable [] takeSpare() {
@@ -89,7 +89,7 @@ final class BlockMemory {
         unread.add(block);
         loadedBytes += costOf(block);
         while (!spares.isEmpty()
-                && loadedBytes + (long) spares.size() * SegmentIndex.BLOCK_BYTES > settings.cacheBytes()) spares.pop();
+                && loadedBytes + (long) spares.size() * BlockIndex.BLOCK_BYTES > settings.cacheBytes()) spares.pop();
     }
 
     /// A reader has arrived at `block`, which may still be loading.
@@ -132,7 +132,7 @@ final class BlockMemory {
             release(block);
             block.detach();
             loadedBytes -= costOf(block);
-            if (block.bytes != null && block.bytes.length == SegmentIndex.BLOCK_BYTES) spares.push(block.bytes);
+            if (block.bytes != null && block.bytes.length == BlockIndex.BLOCK_BYTES) spares.push(block.bytes);
             block.bytes = null;
         }
     }

@@ -1,7 +1,7 @@
 package io.chronik.tiers.read;
 
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
@@ -21,7 +21,7 @@ final class CachedSegment {
     final Map<Integer, Part> parts = new HashMap<>();
 
     @Nullable
-    SegmentIndex index;
+    BlockIndex index;
 
     /// How much of the segment a sequential reader wants as soon as the index is there.
     long wantedBytes;

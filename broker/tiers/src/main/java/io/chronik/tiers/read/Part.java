@@ -2,7 +2,7 @@ package io.chronik.tiers.read;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ final class Part {
         this.number = number;
     }
 
-    SegmentIndex.Block block() {
+    BlockIndex.Block block() {
         return requireNonNull(owner.index).blocks().get(number);
     }
 

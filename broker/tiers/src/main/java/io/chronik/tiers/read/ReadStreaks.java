@@ -2,7 +2,7 @@ package io.chronik.tiers.read;
 
 import io.chronik.base.Cap;
 import io.chronik.base.Lane;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.util.LinkedHashMap;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -30,7 +30,7 @@ final class ReadStreaks {
     }
 
     /// Returns how many bytes to have ready after `block`. The readers share half of the cache evenly.
-    synchronized long onRead(TopicIdPartition partition, SegmentIndex.Block block, boolean toItsEnd) {
+    synchronized long onRead(TopicIdPartition partition, BlockIndex.Block block, boolean toItsEnd) {
         long nowMs = clock.nowMs();
         Position start = new Position(partition, block.baseOffset());
         Streak before = toItsEnd ? streaks.remove(start) : streaks.get(start);

@@ -5,7 +5,7 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.BatchTimes;
 import io.chronik.log.read.LogView;
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ record RemoteTimeLookup(
         for (RemoteSegment segment : segments) {
             if (segment.baseOffset() >= endOffset) break;
             if (segment.maxTimestamp() < timestampMs) continue;
-            for (SegmentIndex.Block block : blocksOf(segment)) {
+            for (BlockIndex.Block block : blocksOf(segment)) {
                 if (block.maxTimestamp() < timestampMs) continue;
                 SearchedBlocks.Range range = rangeOf(segment, block);
                 SearchedBlocks.Known known = context.searched().of(range);
@@ -50,7 +50,7 @@ record RemoteTimeLookup(
         }
         for (RemoteSegment segment : cut) {
             if (segment.maxTimestamp() <= max) continue;
-            for (SegmentIndex.Block block : blocksOf(segment).reversed()) {
+            for (BlockIndex.Block block : blocksOf(segment).reversed()) {
                 if (block.maxTimestamp() > max) max = Math.max(max, maxTimestamp(segment, block));
             }
         }
@@ -62,20 +62,20 @@ record RemoteTimeLookup(
         long max = floorMs;
         for (RemoteSegment segment : segments.reversed()) {
             if (segment.baseOffset() >= endOffset || segment.maxTimestamp() <= max) continue;
-            for (SegmentIndex.Block block : blocksOf(segment).reversed()) {
+            for (BlockIndex.Block block : blocksOf(segment).reversed()) {
                 if (block.maxTimestamp() > max) max = Math.max(max, searchMaxTimestamp(segment, block));
             }
         }
         return max;
     }
 
-    private long maxTimestamp(RemoteSegment segment, SegmentIndex.Block block) {
+    private long maxTimestamp(RemoteSegment segment, BlockIndex.Block block) {
         return isWhole(block.baseOffset(), block.endOffset())
                 ? block.maxTimestamp()
                 : searchMaxTimestamp(segment, block);
     }
 
-    private long searchMaxTimestamp(RemoteSegment segment, SegmentIndex.Block block) {
+    private long searchMaxTimestamp(RemoteSegment segment, BlockIndex.Block block) {
         SearchedBlocks.Range range = rangeOf(segment, block);
         SearchedBlocks.Known known = context.searched().of(range);
         return known == null ? search(range, Long.MAX_VALUE).maxTimestamp : known.maxTimestamp();
@@ -86,13 +86,13 @@ record RemoteTimeLookup(
         return (from > startOffset || startOffset == 0) && end <= endOffset;
     }
 
-    private List<SegmentIndex.Block> blocksOf(RemoteSegment segment) {
-        SegmentIndex index = context.cache().index(partition, segment);
+    private List<BlockIndex.Block> blocksOf(RemoteSegment segment) {
+        BlockIndex index = context.cache().index(partition, segment);
         int end = Math.min(index.blocks().size(), index.blockAt(endOffset - 1) + 1);
         return index.blocks().subList(index.blockAt(startOffset), end);
     }
 
-    private SearchedBlocks.Range rangeOf(RemoteSegment segment, SegmentIndex.Block block) {
+    private SearchedBlocks.Range rangeOf(RemoteSegment segment, BlockIndex.Block block) {
         return new SearchedBlocks.Range(
                 segment, Math.max(startOffset, block.baseOffset()), Math.min(endOffset, block.endOffset()));
     }

@@ -24,7 +24,7 @@ import io.chronik.server.recovery.RestoreRepair;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.RestoreSource;
-import io.chronik.tiers.restore.plan.SchemaPlanner;
+import io.chronik.tiers.restore.plan.SchemaRestorePlanner;
 import io.chronik.tiers.restore.plan.TopicPlan;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -53,7 +53,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
             if (state.isEmpty() && image.topic(InternalTopics.SCHEMAS).isEmpty()) return topic;
             SchemaTopicFormat format = RestoreRepair.format(SchemaTopicFormat.class);
             List<SchemaVersion> versions = format.versions(state);
-            var backup = new SchemaPlanner.Backup(
+            var backup = new SchemaRestorePlanner.Backup(
                     versions, format.aliases(state), format.lastIds(state), sample(topic, source, versions));
             return register(topic, backup, dryRun);
         } catch (StoreFailure | Failure e) {
@@ -65,12 +65,12 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
         }
     }
 
-    private TopicPlan register(TopicPlan topic, SchemaPlanner.Backup backup, boolean dryRun) {
+    private TopicPlan register(TopicPlan topic, SchemaRestorePlanner.Backup backup, boolean dryRun) {
         try (RegistryConnection connection = new RegistryConnection(client.clientProperties(Impersonation.OF_NODE))) {
             RegistryClient registry = new RegistryClient(connection::send);
             RegistrySnapshot existing = RegistrySnapshot.read(registry);
-            SchemaPlanner.Plan plan =
-                    new SchemaPlanner(topic, backup, existing, SchemaValidationCheck.allowsBaseName(image)).plan();
+            SchemaRestorePlanner.Plan plan =
+                    new SchemaRestorePlanner(topic, backup, existing, SchemaValidationCheck.allowsBaseName(image)).plan();
             ImportPlan result = dryRun ? plan.imports() : Importer.apply(plan.imports(), registry, existing);
             if (!result.conflicts().isEmpty())
                 throw new Failure(result.conflicts().getFirst().subject() + ": "
@@ -95,7 +95,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
     }
 
     /// A sample from the start and from the last segment of some partitions, and so from all records of a small topic.
-    private SchemaPlanner.Sample sample(TopicPlan topic, RestoreSource source, List<SchemaVersion> versions) {
+    private SchemaRestorePlanner.Sample sample(TopicPlan topic, RestoreSource source, List<SchemaVersion> versions) {
         Set<Integer> known = versions.stream().map(SchemaVersion::id).collect(Collectors.toSet());
         Set<Integer> ids = new HashSet<>();
         IntConsumer onId = id -> {
@@ -103,7 +103,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
         };
         TopicImage original =
                 source.point().image().topic(topic.origin().name()).orElse(null);
-        if (original == null || known.isEmpty()) return new SchemaPlanner.Sample(ids, known.isEmpty());
+        if (original == null || known.isEmpty()) return new SchemaRestorePlanner.Sample(ids, known.isEmpty());
         List<RemoteLog> logs = IntStream.range(0, original.partitions().size())
                 .mapToObj(partition -> source.remoteLog(original.id(), partition))
                 .filter(log -> !log.isEmpty())
@@ -119,7 +119,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
             long tailEndOffset = read(List.of(segments.getLast()), tailOffset, SAMPLED_BYTES / count, onId);
             isWhole &= tailOffset == endOffset && tailEndOffset >= log.endOffset();
         }
-        return new SchemaPlanner.Sample(ids, isWhole);
+        return new SchemaRestorePlanner.Sample(ids, isWhole);
     }
 
     /// Returns the end of what it has read.

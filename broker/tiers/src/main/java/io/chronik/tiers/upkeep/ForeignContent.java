@@ -1,7 +1,7 @@
 package io.chronik.tiers.upkeep;
 
 import io.chronik.objectstore.Content;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,11 +13,11 @@ import java.util.concurrent.CompletableFuture;
 /// its index, so it is downloaded only once.
 final class ForeignContent implements Content {
     private final StoredSegment source;
-    private final SegmentIndex index;
+    private final BlockIndex index;
     private final int windowBytes;
     private final byte[] firstWindow;
 
-    private ForeignContent(StoredSegment source, SegmentIndex index, int windowBytes, byte[] firstWindow) {
+    private ForeignContent(StoredSegment source, BlockIndex index, int windowBytes, byte[] firstWindow) {
         this.source = source;
         this.index = index;
         this.windowBytes = windowBytes;
@@ -46,7 +46,7 @@ final class ForeignContent implements Content {
     }
 
     private final class Windows extends InputStream {
-        private List<SegmentIndex.Block> left = index.blocks();
+        private List<BlockIndex.Block> left = index.blocks();
         private InputStream window = nullInputStream();
 
         @Override
@@ -61,7 +61,7 @@ final class ForeignContent implements Content {
 
         private InputStream current() throws IOException {
             if (window.available() > 0 || left.isEmpty()) return window;
-            List<SegmentIndex.Block> blocks = StoredSegment.window(left, windowBytes);
+            List<BlockIndex.Block> blocks = StoredSegment.window(left, windowBytes);
             window = new ByteArrayInputStream(
                     blocks.getFirst().position() == 0
                             ? firstWindow

@@ -11,7 +11,7 @@ import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentBuilder;
 import io.chronik.tiers.format.SegmentContent;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -146,7 +146,7 @@ final class ObjectCheck {
         if (bad.contains(segment)) return CompletableFuture.allOf();
         return verify(segment, offset, Math.min(leftBytes, context.windowBytes()))
                 .thenCompose(blocks -> {
-                    for (SegmentIndex.Block block : blocks) {
+                    for (BlockIndex.Block block : blocks) {
                         leftBytes -= block.sizeBytes();
                         nextOffset = block.endOffset();
                     }
@@ -155,7 +155,7 @@ final class ObjectCheck {
     }
 
     /// Completes with the blocks that it has read, or with none if it has found damage.
-    private CompletableFuture<List<SegmentIndex.Block>> verify(RemoteSegment segment, long offset, long maxBytes) {
+    private CompletableFuture<List<BlockIndex.Block>> verify(RemoteSegment segment, long offset, long maxBytes) {
         StoredSegment stored = context.stored(segment);
         return ifIntact(() -> stored.index().thenCompose(index -> {
                     var blocks = StoredSegment.window(

@@ -3,29 +3,29 @@ package io.chronik.tiers.upkeep;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Reads and verifies parts of a segment object. No method blocks.
 record StoredSegment(ObjectStore store, RemoteSegment segment) {
-    CompletableFuture<SegmentIndex> index() {
-        return bytes(segment.dataBytes(), segment.indexBytes()).thenApply(bytes -> SegmentIndex.decode(bytes, segment));
+    CompletableFuture<BlockIndex> index() {
+        return bytes(segment.dataBytes(), segment.indexBytes()).thenApply(bytes -> BlockIndex.decode(bytes, segment));
     }
 
     /// The first of `blocks`, and as many more as fit into `maxBytes`.
-    static List<SegmentIndex.Block> window(List<SegmentIndex.Block> blocks, long maxBytes) {
+    static List<BlockIndex.Block> window(List<BlockIndex.Block> blocks, long maxBytes) {
         int count = 1;
         while (count < blocks.size() && sizeBytes(blocks.subList(0, count + 1)) <= maxBytes) count++;
         return blocks.subList(0, count);
     }
 
     /// `blocks` are adjacent.
-    CompletableFuture<byte[]> read(List<SegmentIndex.Block> blocks) {
+    CompletableFuture<byte[]> read(List<BlockIndex.Block> blocks) {
         int position = blocks.getFirst().position();
         return bytes(position, sizeBytes(blocks)).thenApply(bytes -> {
-            for (SegmentIndex.Block block : blocks) {
+            for (BlockIndex.Block block : blocks) {
                 if (block.matches(ByteBuffer.wrap(bytes).slice(block.position() - position, block.sizeBytes())))
                     continue;
                 throw new StoreFailure(
@@ -37,7 +37,7 @@ record StoredSegment(ObjectStore store, RemoteSegment segment) {
         });
     }
 
-    private static int sizeBytes(List<SegmentIndex.Block> blocks) {
+    private static int sizeBytes(List<BlockIndex.Block> blocks) {
         return blocks.getLast().position()
                 + blocks.getLast().sizeBytes()
                 - blocks.getFirst().position();

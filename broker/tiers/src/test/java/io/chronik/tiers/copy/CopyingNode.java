@@ -42,7 +42,7 @@ import io.chronik.replication.isr.IsrProposal;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ManifestCodec;
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.WriteAccess;
@@ -323,9 +323,9 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
         return requireNonNull(store.objects().get(key), key);
     }
 
-    final SegmentIndex index(RemoteSegment segment) {
+    final BlockIndex index(RemoteSegment segment) {
         byte[] object = object(segment.key());
-        return SegmentIndex.decode(Arrays.copyOfRange(object, segment.dataBytes(), object.length), segment);
+        return BlockIndex.decode(Arrays.copyOfRange(object, segment.dataBytes(), object.length), segment);
     }
 
     /// `offset=value` of the records that a restore would find.
@@ -333,7 +333,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
         List<String> values = new ArrayList<>();
         for (RemoteSegment segment : segments(copy)) {
             byte[] object = object(segment.key());
-            for (SegmentIndex.Block block : index(segment).blocks()) {
+            for (BlockIndex.Block block : index(segment).blocks()) {
                 ByteBuffer batches = ByteBuffer.wrap(object).slice(block.position(), block.sizeBytes());
                 assertThat(block.matches(batches)).isTrue();
                 for (Record record : MemoryRecords.readableRecords(batches).records()) {

@@ -11,7 +11,7 @@ import io.chronik.objectstore.StoreFailure.Kind;
 import io.chronik.partitions.holds.FollowerDisks;
 import io.chronik.replication.Assignment;
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,7 +125,7 @@ class UploadTest extends CopyingNode {
         List<RemoteSegment> segments = segments(remote());
         assertThat(segments.getFirst().openFrom()).isEqualTo(1);
         assertThat(segments.getLast().abortedFrom()).isEqualTo(1);
-        assertThat(index(segments.getLast()).aborts()).containsExactly(new SegmentIndex.Abort(7, 1, PER_SEGMENT + 1));
+        assertThat(index(segments.getLast()).aborts()).containsExactly(new BlockIndex.Abort(7, 1, PER_SEGMENT + 1));
     }
 
     @Test

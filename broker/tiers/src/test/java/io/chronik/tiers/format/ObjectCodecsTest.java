@@ -33,11 +33,11 @@ class ObjectCodecsTest {
     private static final Manifest MANIFEST =
             Samples.extended(Samples.extended(Manifest.EMPTY, Samples.ELSEWHERE, 3, 2), Samples.HERE, 2, 2);
 
-    private static final SegmentIndex INDEX = new SegmentIndex(
+    private static final BlockIndex INDEX = new BlockIndex(
             List.of(
-                    new SegmentIndex.Block(0, 100, 10, 14, 900, -5),
-                    new SegmentIndex.Block(100, 200, 14, 20, 1_001, 6)),
-            List.of(new SegmentIndex.Abort(7, 1, 15)));
+                    new BlockIndex.Block(0, 100, 10, 14, 900, -5),
+                    new BlockIndex.Block(100, 200, 14, 20, 1_001, 6)),
+            List.of(new BlockIndex.Abort(7, 1, 15)));
 
     record Form(String name, Object value, Supplier<byte[]> encoder, Function<byte[], Object> decoder) {
         @Override
@@ -55,7 +55,7 @@ class ObjectCodecsTest {
                         "index",
                         INDEX,
                         INDEX::encode,
-                        bytes -> SegmentIndex.decode(bytes, Samples.segment(Samples.HERE, 1))),
+                        bytes -> BlockIndex.decode(bytes, Samples.segment(Samples.HERE, 1))),
                 new Form(
                         "page",
                         page,
@@ -133,7 +133,7 @@ class ObjectCodecsTest {
 
     @Test
     void theIndexOfAnotherSegmentIsDamage() {
-        assertThatThrownBy(() -> SegmentIndex.decode(INDEX.encode(), Samples.segment(Samples.HERE, 0)))
+        assertThatThrownBy(() -> BlockIndex.decode(INDEX.encode(), Samples.segment(Samples.HERE, 0)))
                 .hasMessageContaining("does not match the manifest");
     }
 

@@ -67,8 +67,8 @@ class SegmentBuilderTest {
         SegmentBuilder.Built built = builder.build(Samples.HERE, 1, 1, 1, NOW_MS);
 
         // Then
-        assertThat(SegmentIndex.decode(built.indexBytes(), built.segment())).isEqualTo(built.index());
-        for (SegmentIndex.Block block : built.index().blocks()) {
+        assertThat(BlockIndex.decode(built.indexBytes(), built.segment())).isEqualTo(built.index());
+        for (BlockIndex.Block block : built.index().blocks()) {
             ByteBuffer batches = log.slice(block.position(), block.sizeBytes());
             assertThat(block.matches(batches)).isTrue();
             assertThat(BatchHeader.baseOffset(batches, 0)).isEqualTo(block.baseOffset());
@@ -99,7 +99,7 @@ class SegmentBuilderTest {
                 build(new OpenTransaction(1, (short) 2, 90), new OpenTransaction(6, (short) 0, 95));
 
         assertThat(built.index().aborts())
-                .containsExactly(new SegmentIndex.Abort(1, 90, 104), new SegmentIndex.Abort(4, 50, 106));
+                .containsExactly(new BlockIndex.Abort(1, 90, 104), new BlockIndex.Abort(4, 50, 106));
         assertThat(built.open())
                 .containsExactly(new OpenTransaction(6, (short) 0, 95), new OpenTransaction(3, (short) 2, 102));
         assertThat(built.segment().abortedFrom()).isEqualTo(50);

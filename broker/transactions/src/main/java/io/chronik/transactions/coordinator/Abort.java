@@ -8,20 +8,20 @@ import org.jspecify.annotations.Nullable;
 record Abort(long startMs, short version) implements TransactionRequest<Boolean> {
     /// The answer tells whether it was still open.
     @Override
-    public Decision<Boolean> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
+    public TransactionDecision<Boolean> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
         if (known == null || known.status() != Transaction.Status.ONGOING || known.startMs() != startMs) {
-            return new Decision.Answer<>(false);
+            return new TransactionDecision.Answer<>(false);
         }
         return needsProducerId(known, version, freshProducerId)
-                ? new Decision.NeedsProducerId<>()
-                : new Decision.Change<>(aborting(known, version, freshProducerId, nowMs), true);
+                ? new TransactionDecision.NeedsProducerId<>()
+                : new TransactionDecision.Change<>(aborting(known, version, freshProducerId, nowMs), true);
     }
 
     /// The decision for a request that can't be answered while `known` is open.
-    static <T> Decision<T> first(Transaction known, short version, long freshProducerId, long nowMs) {
+    static <T> TransactionDecision<T> first(Transaction known, short version, long freshProducerId, long nowMs) {
         return needsProducerId(known, version, freshProducerId)
-                ? new Decision.NeedsProducerId<>()
-                : new Decision.EndFirst<>(aborting(known, version, freshProducerId, nowMs));
+                ? new TransactionDecision.NeedsProducerId<>()
+                : new TransactionDecision.EndFirst<>(aborting(known, version, freshProducerId, nowMs));
     }
 
     private static boolean needsProducerId(Transaction known, short version, long freshProducerId) {

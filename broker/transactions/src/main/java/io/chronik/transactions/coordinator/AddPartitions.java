@@ -10,17 +10,17 @@ record AddPartitions(ProducerAndEpoch producer, Set<TopicPartition> partitions, 
         implements TransactionRequest<Boolean> {
     /// The answer tells whether there were partitions to add.
     @Override
-    public Decision<Boolean> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
+    public TransactionDecision<Boolean> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
         if (known == null) throw Errors.INVALID_PRODUCER_ID_MAPPING.exception();
         // Its next id is known to it already.
-        if (known.isEnding() && known.nextProducerId() == producer.producerId()) return new Decision.Wait<>();
+        if (known.isEnding() && known.nextProducerId() == producer.producerId()) return new TransactionDecision.Wait<>();
         check(known, producer);
-        if (known.isEnding()) return new Decision.Wait<>();
+        if (known.isEnding()) return new TransactionDecision.Wait<>();
         boolean hasAll = known.status() == Transaction.Status.ONGOING
                 && known.partitions().containsAll(partitions);
         return hasAll
-                ? new Decision.Answer<>(false)
-                : new Decision.Change<>(known.with(partitions, version, nowMs), true);
+                ? new TransactionDecision.Answer<>(false)
+                : new TransactionDecision.Change<>(known.with(partitions, version, nowMs), true);
     }
 
     static void check(Transaction known, ProducerAndEpoch producer) {

@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
         implements TransactionRequest<ProducerAndEpoch> {
     @Override
-    public Decision<ProducerAndEpoch> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
+    public TransactionDecision<ProducerAndEpoch> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
         if (known == null) throw Errors.INVALID_PRODUCER_ID_MAPPING.exception();
         return version >= Transaction.RAISING_EPOCHS
                 ? decideRaising(known, freshProducerId, nowMs)
                 : decideClassic(known, nowMs);
     }
 
-    private Decision<ProducerAndEpoch> decideClassic(Transaction known, long nowMs) {
+    private TransactionDecision<ProducerAndEpoch> decideClassic(Transaction known, long nowMs) {
         AddPartitions.check(known, producer);
         if (known.status() == Transaction.Status.ONGOING) {
             return changeTo(known.ending(commit, false, RecordBatch.NO_PRODUCER_ID, version, nowMs));
@@ -39,21 +39,21 @@ record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
         return again(known);
     }
 
-    private Decision<ProducerAndEpoch> decideRaising(Transaction known, long freshProducerId, long nowMs) {
+    private TransactionDecision<ProducerAndEpoch> decideRaising(Transaction known, long freshProducerId, long nowMs) {
         if (isRepeated(known)) {
             if (commit && known.wasAbortedAfterTimeout()) throw Errors.PRODUCER_FENCED.exception();
             return again(known);
         }
         // The producer already uses its next id; the switch completes with the markers.
-        if (known.isEnding() && known.nextProducerId() == producer.producerId()) return new Decision.Wait<>();
+        if (known.isEnding() && known.nextProducerId() == producer.producerId()) return new TransactionDecision.Wait<>();
         AddPartitions.check(known, producer);
-        if (known.isEnding()) return new Decision.Wait<>();
+        if (known.isEnding()) return new TransactionDecision.Wait<>();
         if (commit && known.status() != Transaction.Status.ONGOING) throw Errors.INVALID_TXN_STATE.exception();
         if (!known.isExhausted()) {
             return changeTo(known.ending(commit, true, RecordBatch.NO_PRODUCER_ID, version, nowMs));
         }
         return freshProducerId < 0
-                ? new Decision.NeedsProducerId<>()
+                ? new TransactionDecision.NeedsProducerId<>()
                 : changeTo(known.ending(commit, true, freshProducerId, version, nowMs));
     }
 
@@ -71,14 +71,14 @@ record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
     }
 
     /// No transaction is open: the request is either a retry or invalid.
-    private Decision<ProducerAndEpoch> again(Transaction known) {
+    private TransactionDecision<ProducerAndEpoch> again(Transaction known) {
         if (known.status() == Transaction.Status.EMPTY || known.commits() != commit) {
             throw Errors.INVALID_TXN_STATE.exception();
         }
-        return known.isEnding() ? new Decision.Wait<>() : new Decision.Answer<>(ProducerAndEpoch.of(known));
+        return known.isEnding() ? new TransactionDecision.Wait<>() : new TransactionDecision.Answer<>(ProducerAndEpoch.of(known));
     }
 
-    private static Decision<ProducerAndEpoch> changeTo(Transaction next) {
-        return new Decision.Change<>(next, ProducerAndEpoch.of(next.ended(next.updatedMs())));
+    private static TransactionDecision<ProducerAndEpoch> changeTo(Transaction next) {
+        return new TransactionDecision.Change<>(next, ProducerAndEpoch.of(next.ended(next.updatedMs())));
     }
 }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 record InitProducer(int timeoutMs, @Nullable ProducerAndEpoch expected, short version)
         implements TransactionRequest<ProducerAndEpoch> {
     @Override
-    public Decision<ProducerAndEpoch> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
+    public TransactionDecision<ProducerAndEpoch> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
         if (known == null) {
             return freshProducerId < 0
-                    ? new Decision.NeedsProducerId<>()
+                    ? new TransactionDecision.NeedsProducerId<>()
                     : changeTo(Transaction.first(freshProducerId, timeoutMs, nowMs));
         }
-        if (known.isEnding()) return new Decision.Wait<>();
+        if (known.isEnding()) return new TransactionDecision.Wait<>();
         if (expected != null && !isOf(known, expected)) throw Errors.PRODUCER_FENCED.exception();
         if (known.status() != Transaction.Status.ONGOING) return begin(known, freshProducerId, nowMs);
         // One that was fenced ends nobody's transaction.
@@ -33,21 +33,21 @@ record InitProducer(int timeoutMs, @Nullable ProducerAndEpoch expected, short ve
                 || (expected.producerId() == known.previousProducerId() && Transaction.isExhausted(expected.epoch()));
     }
 
-    private Decision<ProducerAndEpoch> begin(Transaction known, long freshProducerId, long nowMs) {
+    private TransactionDecision<ProducerAndEpoch> begin(Transaction known, long freshProducerId, long nowMs) {
         short last = RecordBatch.NO_PRODUCER_EPOCH;
         if (expected != null) {
             // It asks again for what it was given: its answer was lost.
-            if (expected.epoch() == known.lastEpoch()) return new Decision.Answer<>(ProducerAndEpoch.of(known));
+            if (expected.epoch() == known.lastEpoch()) return new TransactionDecision.Answer<>(ProducerAndEpoch.of(known));
             if (expected.epoch() != known.epoch()) throw Errors.PRODUCER_FENCED.exception();
             last = expected.epoch();
         }
         if (!known.isExhausted()) return changeTo(known.withEpoch(known.epoch() + 1, last, timeoutMs, nowMs));
         return freshProducerId < 0
-                ? new Decision.NeedsProducerId<>()
+                ? new TransactionDecision.NeedsProducerId<>()
                 : changeTo(known.withProducerId(freshProducerId, last, timeoutMs, nowMs));
     }
 
-    private static Decision<ProducerAndEpoch> changeTo(Transaction next) {
-        return new Decision.Change<>(next, ProducerAndEpoch.of(next));
+    private static TransactionDecision<ProducerAndEpoch> changeTo(Transaction next) {
+        return new TransactionDecision.Change<>(next, ProducerAndEpoch.of(next));
     }
 }

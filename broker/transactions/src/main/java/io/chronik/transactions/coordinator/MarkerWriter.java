@@ -29,7 +29,7 @@ public interface MarkerWriter {
         private static final Comparator<TopicPartition> ORDER =
                 Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
-        /// The ends are told in the order of their names.
+        /// The partitions are told in the order of their names.
         public End {
             SortedSet<TopicPartition> inOrder = new TreeSet<>(ORDER);
             inOrder.addAll(partitions);

@@ -11,7 +11,7 @@ final class ProducerConnections {
     /// A request with the connection that it came by. A connection that was accepted later has a higher id.
     record Sent<T>(TransactionRequest<T> request, long connectionId) implements TransactionRequest<T> {
         @Override
-        public Decision<T> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
+        public TransactionDecision<T> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
             return request.decide(known, freshProducerId, nowMs);
         }
     }

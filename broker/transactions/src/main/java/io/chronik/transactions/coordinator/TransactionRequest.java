@@ -6,5 +6,5 @@ import org.jspecify.annotations.Nullable;
 interface TransactionRequest<T> {
     /// `known` is null for an id without a producer. `freshProducerId` is one that nobody has had, or -1 when none was
     /// asked for yet.
-    Decision<T> decide(@Nullable Transaction known, long freshProducerId, long nowMs);
+    TransactionDecision<T> decide(@Nullable Transaction known, long freshProducerId, long nowMs);
 }

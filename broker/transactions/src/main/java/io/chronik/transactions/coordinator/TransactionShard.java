@@ -5,11 +5,11 @@ import io.chronik.base.Cap;
 import io.chronik.base.Invariant;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorTime;
-import io.chronik.transactions.coordinator.Decision.Answer;
-import io.chronik.transactions.coordinator.Decision.Change;
-import io.chronik.transactions.coordinator.Decision.EndFirst;
-import io.chronik.transactions.coordinator.Decision.NeedsProducerId;
-import io.chronik.transactions.coordinator.Decision.Wait;
+import io.chronik.transactions.coordinator.TransactionDecision.Answer;
+import io.chronik.transactions.coordinator.TransactionDecision.Change;
+import io.chronik.transactions.coordinator.TransactionDecision.EndFirst;
+import io.chronik.transactions.coordinator.TransactionDecision.NeedsProducerId;
+import io.chronik.transactions.coordinator.TransactionDecision.Wait;
 import io.chronik.transactions.coordinator.TransactionMeter.Count;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -147,7 +147,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     <T> CoordinatorResult<Outcome<T>, CoordinatorRecord> ask(
             String id, TransactionRequest<T> request, long freshProducerId) {
         Transaction known = transactions.get(id);
-        Decision<T> decision = request.decide(known, freshProducerId, time.milliseconds());
+        TransactionDecision<T> decision = request.decide(known, freshProducerId, time.milliseconds());
         if (known != null && request instanceof ProducerConnections.Sent<T> sent) connections.check(id, known, sent);
         return switch (decision) {
             case Answer<T>(T answer) -> unchanged(new Outcome.Decided<>(answer));

@@ -77,12 +77,12 @@ final class DecisionTable {
     static String outcome(TransactionRequest<?> question, @Nullable Transaction known) {
         try {
             return switch (question.decide(known, RecordBatch.NO_PRODUCER_ID, NOW)) {
-                case Decision.Answer<?> _ -> "answered";
-                case Decision.Change<?>(Transaction next, var _) ->
+                case TransactionDecision.Answer<?> _ -> "answered";
+                case TransactionDecision.Change<?>(Transaction next, var _) ->
                     next.status().toString();
-                case Decision.EndFirst<?>(Transaction next) -> next.status() + " first";
-                case Decision.Wait<?> _ -> "waits";
-                case Decision.NeedsProducerId<?> _ -> "new id";
+                case TransactionDecision.EndFirst<?>(Transaction next) -> next.status() + " first";
+                case TransactionDecision.Wait<?> _ -> "waits";
+                case TransactionDecision.NeedsProducerId<?> _ -> "new id";
             };
         } catch (ApiException refusal) {
             return switch (Errors.forException(refusal)) {

@@ -28,8 +28,8 @@ class LastEpochTest {
         EndTransaction commit = new EndTransaction(LAST, true, RAISING);
 
         // When
-        assertThat(commit.decide(open, RecordBatch.NO_PRODUCER_ID, NOW)).isInstanceOf(Decision.NeedsProducerId.class);
-        Decision.Change<ProducerAndEpoch> ending = changed(commit, open);
+        assertThat(commit.decide(open, RecordBatch.NO_PRODUCER_ID, NOW)).isInstanceOf(TransactionDecision.NeedsProducerId.class);
+        TransactionDecision.Change<ProducerAndEpoch> ending = changed(commit, open);
 
         // Then
         assertThat(ending.answer()).isEqualTo(NEXT);
@@ -45,11 +45,11 @@ class LastEpochTest {
         Transaction ended = ending.ended(NOW);
 
         // Then
-        assertThat(decided(commit, ending)).isInstanceOf(Decision.Wait.class);
-        assertThat(decided(commit, ended)).isEqualTo(new Decision.Answer<>(NEXT));
-        assertThat(decided(commit, read(ended))).isEqualTo(new Decision.Answer<>(NEXT));
+        assertThat(decided(commit, ending)).isInstanceOf(TransactionDecision.Wait.class);
+        assertThat(decided(commit, ended)).isEqualTo(new TransactionDecision.Answer<>(NEXT));
+        assertThat(decided(commit, read(ended))).isEqualTo(new TransactionDecision.Answer<>(NEXT));
         assertThat(decided(new InitProducer(TIMEOUT_MS, LAST, RAISING), read(ended)))
-                .isEqualTo(new Decision.Answer<>(NEXT));
+                .isEqualTo(new TransactionDecision.Answer<>(NEXT));
     }
 
     @Test
@@ -60,8 +60,8 @@ class LastEpochTest {
 
         // Then
         assertThat(decided(new AddPartitions(NEXT, DecisionTable.WRITTEN, RAISING), ending))
-                .isInstanceOf(Decision.Wait.class);
-        assertThat(decided(new EndTransaction(NEXT, false, RAISING), ending)).isInstanceOf(Decision.Wait.class);
+                .isInstanceOf(TransactionDecision.Wait.class);
+        assertThat(decided(new EndTransaction(NEXT, false, RAISING), ending)).isInstanceOf(TransactionDecision.Wait.class);
     }
 
     @Test
@@ -92,7 +92,7 @@ class LastEpochTest {
 
         // Then
         assertThat(ProducerAndEpoch.of(begun)).isEqualTo(NEXT);
-        assertThat(decided(goingOn, begun)).isEqualTo(new Decision.Answer<>(NEXT));
+        assertThat(decided(goingOn, begun)).isEqualTo(new TransactionDecision.Answer<>(NEXT));
         assertThatThrownBy(() -> decided(new AddPartitions(LAST, DecisionTable.WRITTEN, RAISING), begun))
                 .isInstanceOf(InvalidPidMappingException.class);
     }
@@ -139,12 +139,12 @@ class LastEpochTest {
                 RAISING);
     }
 
-    private static <T> Decision<T> decided(TransactionRequest<T> question, @Nullable Transaction known) {
+    private static <T> TransactionDecision<T> decided(TransactionRequest<T> question, @Nullable Transaction known) {
         return question.decide(known, NEXT_ID, NOW);
     }
 
-    private static <T> Decision.Change<T> changed(TransactionRequest<T> question, @Nullable Transaction known) {
-        return (Decision.Change<T>) decided(question, known);
+    private static <T> TransactionDecision.Change<T> changed(TransactionRequest<T> question, @Nullable Transaction known) {
+        return (TransactionDecision.Change<T>) decided(question, known);
     }
 
     /// As another node finds it in the log.

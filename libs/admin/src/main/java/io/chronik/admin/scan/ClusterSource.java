@@ -52,8 +52,8 @@ public final class ClusterSource implements TopicSource {
     private static final int FETCH_WAIT_MS = 200;
     private static final int TAIL_FETCH_BYTES = 1 << 20;
     private static final double FIRST_GUESS_BYTES = 64;
-    private static final Comparator<OffsetRange> ORDER =
-            Comparator.comparingInt(OffsetRange::partition).thenComparingLong(OffsetRange::start);
+    private static final Comparator<PartitionRange> ORDER =
+            Comparator.comparingInt(PartitionRange::partition).thenComparingLong(PartitionRange::start);
 
     private final Connections connections;
     private final Leaders leaders;
@@ -81,31 +81,31 @@ public final class ClusterSource implements TopicSource {
     }
 
     @Override
-    public List<SourceTopic> topics() {
+    public List<ScannedTopic> topics() {
         return retries.run("the list of topics", leaders::describeAll);
     }
 
     @Override
-    public Optional<SourceTopic> find(String name) {
+    public Optional<ScannedTopic> find(String name) {
         if (!Topic.isValid(name)) return Optional.empty();
-        Optional<SourceTopic> topic = retries.run("the topic " + name, () -> leaders.describe(name));
+        Optional<ScannedTopic> topic = retries.run("the topic " + name, () -> leaders.describe(name));
         if (topic.isPresent() && !topic.get().isReadable()) throw Leaders.forbidden(name);
         return topic;
     }
 
     @Override
-    public List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions) {
+    public List<PartitionRange> ranges(ScannedTopic topic, Collection<Integer> partitions) {
         Map<Integer, Long> ends = ends(topic, partitions);
         Map<Integer, Long> starts = offsets(topic, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
         return ends.entrySet().stream()
-                .map(end -> new OffsetRange(
+                .map(end -> new PartitionRange(
                         end.getKey(),
                         Math.min(end.getValue(), requireNonNull(starts.get(end.getKey()))),
                         end.getValue()))
                 .toList();
     }
 
-    private Map<Integer, Long> ends(SourceTopic topic, Collection<Integer> partitions) {
+    private Map<Integer, Long> ends(ScannedTopic topic, Collection<Integer> partitions) {
         long latest = ListOffsetsRequest.LATEST_TIMESTAMP;
         Map<Integer, OpenTail> fixed = tails.get(topic.id());
         if (fixed == null) return offsets(topic, partitions, latest, READ_COMMITTED);
@@ -118,7 +118,7 @@ public final class ClusterSource implements TopicSource {
             offsets(topic, missing, latest, READ_UNCOMMITTED)
                     .forEach((partition, end) -> fixed.putIfAbsent(
                             partition,
-                            new OpenTail(new OffsetRange(
+                            new OpenTail(new PartitionRange(
                                     partition, Math.min(end, requireNonNull(stable.get(partition))), end))));
         }
         Map<Integer, Long> ends = new TreeMap<>();
@@ -128,9 +128,9 @@ public final class ClusterSource implements TopicSource {
     }
 
     @Override
-    public Cut cut(List<SourceTopic> topics, boolean needsEnds) {
+    public Cut cut(List<ScannedTopic> topics, boolean needsEnds) {
         Cut.Request wanted =
-                new Cut.Request(topics.stream().map(SourceTopic::name).toList(), needsEnds);
+                new Cut.Request(topics.stream().map(ScannedTopic::name).toList(), needsEnds);
         Cut cut = ask(Cut.EXTENSION, wanted, "the end offsets").orElse(Cut.NONE);
         if (!needsEnds) return cut;
         topics.forEach(topic -> tails.put(topic.id(), new ConcurrentHashMap<>()));
@@ -139,7 +139,7 @@ public final class ClusterSource implements TopicSource {
             if (fixed != null)
                 fixed.put(
                         end.partition(),
-                        new OpenTail(new OffsetRange(end.partition(), end.stableOffset(), end.highWatermark())));
+                        new OpenTail(new PartitionRange(end.partition(), end.stableOffset(), end.highWatermark())));
         }
         return cut;
     }
@@ -157,35 +157,35 @@ public final class ClusterSource implements TopicSource {
     }
 
     @Override
-    public long stableOffset(SourceTopic topic, int partition) {
+    public long stableOffset(ScannedTopic topic, int partition) {
         OpenTail tail = tailOf(topic, partition);
         return tail == null ? Long.MAX_VALUE : tail.range.start();
     }
 
-    private @Nullable OpenTail tailOf(SourceTopic topic, int partition) {
+    private @Nullable OpenTail tailOf(ScannedTopic topic, int partition) {
         return tails.getOrDefault(topic.id(), Map.of()).get(partition);
     }
 
     @Override
-    public OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs) {
+    public OptionalLong firstAtOrAfter(ScannedTopic topic, int partition, long timestampMs) {
         long offset = requireNonNull(
                 offsets(topic, List.of(partition), Math.max(0, timestampMs)).get(partition));
         return offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
     @Override
-    public List<OffsetRange> between(SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs) {
+    public List<PartitionRange> between(ScannedTopic topic, List<PartitionRange> ranges, long firstMs, long lastMs) {
         if (firstMs > lastMs) return List.of();
-        Stream<OffsetRange> narrowed = ranges.stream().filter(range -> !range.isEmpty());
+        Stream<PartitionRange> narrowed = ranges.stream().filter(range -> !range.isEmpty());
         if (firstMs > 0) {
             var firsts =
-                    offsets(topic, ranges.stream().map(OffsetRange::partition).toList(), firstMs);
+                    offsets(topic, ranges.stream().map(PartitionRange::partition).toList(), firstMs);
             narrowed = narrowed.map(range -> {
                 long first = requireNonNull(firsts.get(range.partition()));
                 return range.from(first < 0 ? range.end() : first);
             });
         }
-        List<OffsetRange> late = narrowed.filter(range -> !range.isEmpty()).toList();
+        List<PartitionRange> late = narrowed.filter(range -> !range.isEmpty()).toList();
         if (firstMs <= 0 && lastMs == Long.MAX_VALUE)
             return late.stream().sorted(ORDER).toList();
         return retries.run(
@@ -204,7 +204,7 @@ public final class ClusterSource implements TopicSource {
                                 .toList()));
     }
 
-    private List<OffsetRange> narrow(Node leader, TimeLimits limits) {
+    private List<PartitionRange> narrow(Node leader, TimeLimits limits) {
         var request = new DescribeClusterRequest.Builder(TimeLimits.EXTENSION.request(limits));
         var response = ((DescribeClusterResponse) connections.send(leader, request)).data();
         // SQL has failed on the leader, which still serves the records.
@@ -218,7 +218,7 @@ public final class ClusterSource implements TopicSource {
     }
 
     @Override
-    public RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
+    public CommittedRecords read(ScannedTopic topic, PartitionRange range, int maxBytes) {
         // A fetch has no end offset, so its size has to keep it from reading far past a short range.
         double neededBytes = (range.end() - range.start())
                 * Objects.requireNonNullElse(bytesPerOffset.get(topic.id()), FIRST_GUESS_BYTES);
@@ -227,10 +227,10 @@ public final class ClusterSource implements TopicSource {
         boolean isStable = tail == null || range.start() < tail.range.start();
         PartitionSource.Chunk chunk = fetch(topic, range, fetchBytes, isStable ? READ_COMMITTED : READ_UNCOMMITTED);
         learnSize(topic, chunk.batches());
-        if (tail == null) return new RecordCursor(topic.name(), range, chunk);
+        if (tail == null) return new CommittedRecords(topic.name(), range, chunk);
         // The response can go on with transactions that were committed after the cut.
-        if (isStable) return new RecordCursor(topic.name(), range.before(tail.range.start()), chunk);
-        return new RecordCursor(
+        if (isStable) return new CommittedRecords(topic.name(), range.before(tail.range.start()), chunk);
+        return new CommittedRecords(
                 topic.name(),
                 range,
                 tail.committed(
@@ -240,13 +240,13 @@ public final class ClusterSource implements TopicSource {
                                 .batches()));
     }
 
-    private PartitionSource.Chunk fetch(SourceTopic topic, OffsetRange range, int maxBytes, IsolationLevel isolation) {
+    private PartitionSource.Chunk fetch(ScannedTopic topic, PartitionRange range, int maxBytes, IsolationLevel isolation) {
         return retries.run(
                 topic.name() + "-" + range.partition(),
                 () -> leaders.using(topic, () -> fetchOnce(topic, range, maxBytes, isolation)));
     }
 
-    private void learnSize(SourceTopic topic, MemoryRecords batches) {
+    private void learnSize(ScannedTopic topic, MemoryRecords batches) {
         long sizeBytes = 0;
         long offsets = 0;
         for (RecordBatch batch : batches.batches()) {
@@ -272,12 +272,12 @@ public final class ClusterSource implements TopicSource {
         registryConnection.close();
     }
 
-    private Map<Integer, Long> offsets(SourceTopic topic, Collection<Integer> partitions, long timestamp) {
+    private Map<Integer, Long> offsets(ScannedTopic topic, Collection<Integer> partitions, long timestamp) {
         return offsets(topic, partitions, timestamp, tails.containsKey(topic.id()) ? READ_UNCOMMITTED : READ_COMMITTED);
     }
 
     private Map<Integer, Long> offsets(
-            SourceTopic topic, Collection<Integer> partitions, long timestamp, IsolationLevel isolation) {
+            ScannedTopic topic, Collection<Integer> partitions, long timestamp, IsolationLevel isolation) {
         Map<Integer, Long> offsets = new TreeMap<>();
         return retries.run(
                 "the topic " + topic.name(),
@@ -293,7 +293,7 @@ public final class ClusterSource implements TopicSource {
 
     private void listOffsets(
             Node leader,
-            SourceTopic topic,
+            ScannedTopic topic,
             List<Integer> partitions,
             long timestamp,
             IsolationLevel isolation,
@@ -310,7 +310,7 @@ public final class ClusterSource implements TopicSource {
     }
 
     private PartitionSource.Chunk fetchOnce(
-            SourceTopic topic, OffsetRange range, int maxBytes, IsolationLevel isolation) {
+            ScannedTopic topic, PartitionRange range, int maxBytes, IsolationLevel isolation) {
         var partition = new TopicIdPartition(topic.id(), range.partition(), topic.name());
         try {
             PartitionSource.Chunk chunk = LeaderRequest.fetch(

@@ -46,21 +46,21 @@ final class Leaders {
         return metadata(new MetadataRequestData()).brokers();
     }
 
-    List<SourceTopic> describeAll() {
+    List<ScannedTopic> describeAll() {
         return metadata(new MetadataRequestData().setTopics(null)).data().topics().stream()
                 .filter(topic -> topic.errorCode() == Errors.NONE.code())
                 .map(Leaders::describe)
-                .sorted(Comparator.comparing(SourceTopic::name))
+                .sorted(Comparator.comparing(ScannedTopic::name))
                 .toList();
     }
 
     /// A topic that the principal may not describe is reported as not readable, whether it exists or not.
-    Optional<SourceTopic> describe(String name) {
+    Optional<ScannedTopic> describe(String name) {
         return describe(name, new HashMap<>());
     }
 
     /// Adds the leaders to `leaders`, since the cache may evict them at once.
-    private Optional<SourceTopic> describe(String name, Map<Integer, Node> leaders) {
+    private Optional<ScannedTopic> describe(String name, Map<Integer, Node> leaders) {
         var request = new MetadataRequestData();
         request.topics().add(new MetadataRequestData.MetadataRequestTopic().setName(name));
         MetadataResponse response = metadata(request);
@@ -68,7 +68,7 @@ final class Leaders {
         Errors error = Errors.forCode(topic.errorCode());
         if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) return Optional.empty();
         if (error == Errors.TOPIC_AUTHORIZATION_FAILED)
-            return Optional.of(new SourceTopic(name, Uuid.ZERO_UUID, 0, false, false));
+            return Optional.of(new ScannedTopic(name, Uuid.ZERO_UUID, 0, false, false));
         error.maybeThrow();
         for (var partition : topic.partitions()) {
             Node leader = response.brokersById().get(partition.leaderId());
@@ -78,11 +78,11 @@ final class Leaders {
         return Optional.of(describe(topic));
     }
 
-    Node of(SourceTopic topic, int partition) {
+    Node of(ScannedTopic topic, int partition) {
         Map<Integer, Node> leaders = byTopic.get(topic.id());
         if (leaders == null || leaders.isEmpty()) {
             leaders = new HashMap<>();
-            Optional<SourceTopic> current = describe(topic.name(), leaders);
+            Optional<ScannedTopic> current = describe(topic.name(), leaders);
             if (current.isPresent() && current.get().id().equals(Uuid.ZERO_UUID)) throw forbidden(topic.name());
             if (current.filter(found -> found.id().equals(topic.id())).isEmpty())
                 throw new Failure("the topic has been deleted");
@@ -93,7 +93,7 @@ final class Leaders {
     }
 
     /// Runs requests to the topic's leaders, and forgets those if one fails.
-    <T> T using(SourceTopic topic, Supplier<T> requests) {
+    <T> T using(ScannedTopic topic, Supplier<T> requests) {
         try {
             return requests.get();
         } catch (Failure | KafkaException e) {
@@ -107,9 +107,9 @@ final class Leaders {
         return (MetadataResponse) connections.sendToAny(new MetadataRequest.Builder(request));
     }
 
-    private static SourceTopic describe(MetadataResponseTopic topic) {
+    private static ScannedTopic describe(MetadataResponseTopic topic) {
         boolean isReadable = (topic.topicAuthorizedOperations() & (1 << AclOperation.READ.code())) != 0;
-        return new SourceTopic(
+        return new ScannedTopic(
                 topic.name(), topic.topicId(), topic.partitions().size(), topic.isInternal(), isReadable);
     }
 }

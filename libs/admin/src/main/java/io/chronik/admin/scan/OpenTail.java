@@ -19,12 +19,12 @@ final class OpenTail {
     /// @param lastOffset that of its abort marker, or the highest long if it is open
     private record Hidden(long producerId, long firstOffset, long lastOffset) {}
 
-    final OffsetRange range;
+    final PartitionRange range;
 
     /// Guarded by this object's monitor.
     private @Nullable List<Hidden> hidden;
 
-    OpenTail(OffsetRange range) {
+    OpenTail(PartitionRange range) {
         this.range = range;
     }
 

@@ -75,9 +75,9 @@ public final class ReadMemory {
         }
 
         /// Like [TopicSource#read]. The share is that of the response and its current record, until the next read.
-        public RecordCursor read(TopicSource source, SourceTopic topic, OffsetRange range, int maxBytes) {
+        public CommittedRecords read(TopicSource source, ScannedTopic topic, PartitionRange range, int maxBytes) {
             resize(Math.max(maxBytes, ASSUMED_FETCH_BYTES));
-            RecordCursor cursor = source.read(topic, range, maxBytes);
+            CommittedRecords cursor = source.read(topic, range, maxBytes);
             long fetchedBytes = cursor.sizeBytes();
             resize(fetchedBytes);
             cursor.beforeLargeRecord(recordBytes -> resize(fetchedBytes + recordBytes));

@@ -7,10 +7,10 @@ import org.apache.kafka.common.Uuid;
 
 /// Asks the leader of some partitions which parts of `ranges` can have records with a timestamp from `firstMs` to
 /// `lastMs`, both inclusive. It needs READ on the topic.
-public record TimeLimits(String topic, Uuid topicId, List<OffsetRange> ranges, long firstMs, long lastMs) {
+public record TimeLimits(String topic, Uuid topicId, List<PartitionRange> ranges, long firstMs, long lastMs) {
     public static final Extension<TimeLimits, Narrowed> EXTENSION =
             new Extension<>(Tags.TIME_LIMITS, "SQL", TimeLimits.class, Narrowed.class);
 
     /// Includes everything that the node knows nothing about.
-    public record Narrowed(List<OffsetRange> ranges) {}
+    public record Narrowed(List<PartitionRange> ranges) {}
 }

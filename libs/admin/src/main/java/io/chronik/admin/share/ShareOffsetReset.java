@@ -37,7 +37,7 @@ public record ShareOffsetReset(Admin admin, NodeClient nodeClient, String group)
 
     /// Creates the group if it does not exist, and fails if it has members.
     public void apply(List<OffsetReset.Move> moves) {
-        ShareGroups.find(admin, group)
+        ShareGroupLookup.find(admin, group)
                 .filter(description -> !description.members().isEmpty())
                 .ifPresent(description -> {
                     throw new Failure("group " + group + " is " + description.groupState() + " with "
@@ -51,7 +51,7 @@ public record ShareOffsetReset(Admin admin, NodeClient nodeClient, String group)
     }
 
     private List<ShareOffsets.Entry> offsets() {
-        return ShareGroups.find(admin, group)
+        return ShareGroupLookup.find(admin, group)
                 .map(description -> ShareOffsets.of(nodeClient, description.coordinator(), List.of(group)))
                 .orElse(List.of());
     }

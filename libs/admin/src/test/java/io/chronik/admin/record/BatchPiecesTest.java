@@ -3,8 +3,8 @@ package io.chronik.admin.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,7 +52,7 @@ class BatchPiecesTest {
         List<ByteBuffer> visited = new ArrayList<>();
         BatchDecoder.forEach(batch.firstBatch(), record -> visited.add(record.value()), _ -> {});
         List<ByteBuffer> iterated = new ArrayList<>();
-        for (RecordCursor cursor = cursor(batch, 0, written.length); cursor.next(); ) iterated.add(cursor.value());
+        for (CommittedRecords cursor = cursor(batch, 0, written.length); cursor.next(); ) iterated.add(cursor.value());
 
         // Then
         assertThat(visited).isEqualTo(expected);
@@ -94,11 +94,11 @@ class BatchPiecesTest {
                 .hasMessageContaining("cannot decode the batch at offset 0");
     }
 
-    private static RecordCursor cursor(MemoryRecords batch, long start, long end) {
-        return new RecordCursor("t", new OffsetRange(0, start, end), new PartitionSource.Chunk(batch, List.of(), 0));
+    private static CommittedRecords cursor(MemoryRecords batch, long start, long end) {
+        return new CommittedRecords("t", new PartitionRange(0, start, end), new PartitionSource.Chunk(batch, List.of(), 0));
     }
 
-    private static List<Long> offsets(RecordCursor cursor) {
+    private static List<Long> offsets(CommittedRecords cursor) {
         List<Long> offsets = new ArrayList<>();
         while (cursor.next()) offsets.add(cursor.offset());
         return offsets;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Topics in memory, without transactions, and by default with an empty schema registry.
 public final class MemoryTopics implements TopicSource {
-    private final Map<String, SourceTopic> topics = new TreeMap<>();
+    private final Map<String, ScannedTopic> topics = new TreeMap<>();
     private final Map<TopicPartition, Log> logs = new HashMap<>();
     private final Set<String> compacted = new HashSet<>();
     private final AtomicLong bytesRead = new AtomicLong();
@@ -47,8 +47,8 @@ public final class MemoryTopics implements TopicSource {
         boolean isOffline;
     }
 
-    public synchronized SourceTopic create(String name, int partitions) {
-        SourceTopic topic = new SourceTopic(name, Uuid.randomUuid(), partitions, name.startsWith("__"), true);
+    public synchronized ScannedTopic create(String name, int partitions) {
+        ScannedTopic topic = new ScannedTopic(name, Uuid.randomUuid(), partitions, name.startsWith("__"), true);
         topics.put(name, topic);
         for (int partition : topic.partitions()) logs.put(new TopicPartition(name, partition), new Log());
         return topic;
@@ -93,7 +93,7 @@ public final class MemoryTopics implements TopicSource {
 
     public synchronized void forbid(String name) {
         topics.computeIfPresent(
-                name, (_, t) -> new SourceTopic(name, t.id(), t.partitionCount(), t.isInternal(), false));
+                name, (_, t) -> new ScannedTopic(name, t.id(), t.partitionCount(), t.isInternal(), false));
     }
 
     /// Sets what [#registry] talks to. [#decoder] is not affected.
@@ -106,13 +106,13 @@ public final class MemoryTopics implements TopicSource {
     }
 
     @Override
-    public synchronized List<SourceTopic> topics() {
+    public synchronized List<ScannedTopic> topics() {
         return List.copyOf(topics.values());
     }
 
     @Override
-    public synchronized Optional<SourceTopic> find(String name) {
-        SourceTopic topic = topics.get(name);
+    public synchronized Optional<ScannedTopic> find(String name) {
+        ScannedTopic topic = topics.get(name);
         if (topic != null && !topic.isReadable())
             throw new Failure(
                     "Not authorized to read the topic " + name + ".", new TopicAuthorizationException(Set.of(name)));
@@ -120,26 +120,26 @@ public final class MemoryTopics implements TopicSource {
     }
 
     @Override
-    public synchronized List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions) {
+    public synchronized List<PartitionRange> ranges(ScannedTopic topic, Collection<Integer> partitions) {
         return partitions.stream()
                 .sorted()
-                .map(index -> new OffsetRange(index, log(topic.name(), index).start, log(topic.name(), index).end))
+                .map(index -> new PartitionRange(index, log(topic.name(), index).start, log(topic.name(), index).end))
                 .toList();
     }
 
     @Override
-    public synchronized Cut cut(List<SourceTopic> wanted, boolean needsEnds) {
+    public synchronized Cut cut(List<ScannedTopic> wanted, boolean needsEnds) {
         return new Cut(
                 List.of(),
                 wanted.stream()
                         .filter(topic -> !compacted.contains(topic.name()))
-                        .map(SourceTopic::id)
+                        .map(ScannedTopic::id)
                         .toList(),
                 Optional.empty());
     }
 
     @Override
-    public synchronized OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs) {
+    public synchronized OptionalLong firstAtOrAfter(ScannedTopic topic, int partition, long timestampMs) {
         Log log = log(topic.name(), partition);
         for (MemoryRecords batch : log.batchesByLastOffset.values()) {
             for (var record : batch.records()) {
@@ -152,16 +152,16 @@ public final class MemoryTopics implements TopicSource {
 
     /// Keeps exactly the batches that have a record in the interval, so a partition may have many ranges.
     @Override
-    public synchronized List<OffsetRange> between(
-            SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs) {
+    public synchronized List<PartitionRange> between(
+            ScannedTopic topic, List<PartitionRange> ranges, long firstMs, long lastMs) {
         if (firstMs == Long.MIN_VALUE && lastMs == Long.MAX_VALUE)
             return ranges.stream().filter(range -> !range.isEmpty()).toList();
-        List<OffsetRange> kept = new ArrayList<>();
-        for (OffsetRange range : ranges) {
+        List<PartitionRange> kept = new ArrayList<>();
+        for (PartitionRange range : ranges) {
             for (MemoryRecords records :
                     log(topic.name(), range.partition()).batchesByLastOffset.values()) {
                 var batch = records.batches().iterator().next();
-                OffsetRange part = range.from(batch.baseOffset()).before(batch.nextOffset());
+                PartitionRange part = range.from(batch.baseOffset()).before(batch.nextOffset());
                 boolean isWanted = false;
                 for (var record : batch) isWanted |= record.timestamp() >= firstMs && record.timestamp() <= lastMs;
                 if (!isWanted || part.isEmpty()) continue;
@@ -170,7 +170,7 @@ public final class MemoryTopics implements TopicSource {
                         && kept.getLast().end() == part.start();
                 kept.add(
                         continues
-                                ? new OffsetRange(
+                                ? new PartitionRange(
                                         part.partition(), kept.removeLast().start(), part.end())
                                 : part);
             }
@@ -179,7 +179,7 @@ public final class MemoryTopics implements TopicSource {
     }
 
     @Override
-    public synchronized RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
+    public synchronized CommittedRecords read(ScannedTopic topic, PartitionRange range, int maxBytes) {
         Log log = log(topic.name(), range.partition());
         if (range.start() < log.start)
             throw new Failure(
@@ -192,7 +192,7 @@ public final class MemoryTopics implements TopicSource {
         }
         bytesRead.addAndGet(bytes.size());
         MemoryRecords batches = MemoryRecords.readableRecords(ByteBuffer.wrap(bytes.toByteArray()));
-        return new RecordCursor(topic.name(), range, new PartitionSource.Chunk(batches, List.of(), log.start));
+        return new CommittedRecords(topic.name(), range, new PartitionSource.Chunk(batches, List.of(), log.start));
     }
 
     @Override

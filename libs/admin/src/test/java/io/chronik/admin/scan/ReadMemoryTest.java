@@ -34,21 +34,21 @@ class ReadMemoryTest {
     void aFetchWaitsForRoomAndKeepsOnlyWhatItGot() {
         // Given
         MemoryTopics topics = new MemoryTopics();
-        SourceTopic topic = topics.create("t", 1);
+        ScannedTopic topic = topics.create("t", 1);
         topics.append("t", 0, Compression.gzip().build(), new SimpleRecord(new byte[20 * MIB]));
-        Runnable fetch = () -> memory.open().read(topics, topic, new OffsetRange(0, 0, 1), 1);
+        Runnable fetch = () -> memory.open().read(topics, topic, new PartitionRange(0, 0, 1), 1);
         ReadMemory.Share beyond = memory.open();
         beyond.resize(100 * MIB);
 
         // When
         for (int i = 0; i < 10; i++) assertThat(Readers.untilWaiting(fetch)).isCompleted();
         ReadMemory.Share decoding = memory.open();
-        RecordCursor cursor = decoding.read(topics, topic, new OffsetRange(0, 0, 1), 1);
+        CommittedRecords cursor = decoding.read(topics, topic, new PartitionRange(0, 0, 1), 1);
         CompletableFuture<?> decompressed = Readers.untilWaiting(cursor::next);
         memory.open().resize(10 * MIB);
         CompletableFuture<?> fetched = Readers.untilWaiting(() -> {
             try (ReadMemory.Share share = memory.open()) {
-                share.read(topics, topic, new OffsetRange(0, 0, 1), 1);
+                share.read(topics, topic, new PartitionRange(0, 0, 1), 1);
             }
         });
 

@@ -10,7 +10,7 @@ import io.chronik.objectstore.StoreFailure.Kind;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.StoreUrl;
 import io.chronik.objectstore.request.ContentStream;
-import io.chronik.objectstore.request.Request;
+import io.chronik.objectstore.request.StoreRequest;
 import io.chronik.objectstore.request.Requests;
 import java.io.EOFException;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public final class DirectoryStore implements ObjectStore {
     private volatile boolean wasPresent;
 
     private interface FileWork<T> {
-        T run(Request request) throws IOException;
+        T run(StoreRequest request) throws IOException;
     }
 
     public DirectoryStore(Path root) {
@@ -152,7 +152,7 @@ public final class DirectoryStore implements ObjectStore {
         });
     }
 
-    private void requireSameDirectory(Request request) throws IOException {
+    private void requireSameDirectory(StoreRequest request) throws IOException {
         boolean mustExist = wasPresent;
         try {
             var _ = Files.readAttributes(root.resolve(INCOMPLETE), BasicFileAttributes.class);
@@ -175,7 +175,7 @@ public final class DirectoryStore implements ObjectStore {
                 throw new FileSystemException(path.toString(), null, "the target of this symbolic link is missing");
     }
 
-    private Path fileOf(String key, Request request) {
+    private Path fileOf(String key, StoreRequest request) {
         for (String part : key.split("/", -1)) {
             if (part.isEmpty() || part.equals(".") || part.equals("..") || part.equals(INCOMPLETE)) {
                 throw request.failure(Kind.ACCESS_DENIED, "the key is not a path inside the store.", null);
@@ -184,7 +184,7 @@ public final class DirectoryStore implements ObjectStore {
         return root.resolve(key);
     }
 
-    private FileChannel open(String key, Request request) throws IOException {
+    private FileChannel open(String key, StoreRequest request) throws IOException {
         try {
             return FileChannel.open(fileOf(key, request));
         } catch (NoSuchFileException e) {
@@ -196,7 +196,7 @@ public final class DirectoryStore implements ObjectStore {
         }
     }
 
-    private Path write(Path file, Content content, Request request) throws IOException {
+    private Path write(Path file, Content content, StoreRequest request) throws IOException {
         Path incomplete = root.resolve(INCOMPLETE);
         if (!wasPresent) create(incomplete);
         wasPresent = true;

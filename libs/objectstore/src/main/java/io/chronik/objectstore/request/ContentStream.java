@@ -13,12 +13,12 @@ public final class ContentStream extends InputStream {
     private static final int BUFFER_BYTES = 128 * 1024;
 
     private final Content content;
-    private final Request request;
+    private final StoreRequest request;
     private final InputStream in;
     private final CRC32C crc = new CRC32C();
     private long remainingBytes;
 
-    public ContentStream(Content content, Request request) {
+    public ContentStream(Content content, StoreRequest request) {
         this.content = content;
         this.request = request;
         this.remainingBytes = content.sizeBytes();

@@ -29,16 +29,16 @@ public final class Requests implements AutoCloseable {
             new SynchronousQueue<>(),
             Thread.ofPlatform().daemon().name("object-store-", 0).factory());
 
-    private final Set<Request> unfinished = new HashSet<>();
+    private final Set<StoreRequest> unfinished = new HashSet<>();
     /// Bounded by the timeout: a request leaves when its deadline passes.
-    private final LinkedHashMap<Request, Runnable> waiting = new LinkedHashMap<>();
+    private final LinkedHashMap<StoreRequest, Runnable> waiting = new LinkedHashMap<>();
     private int running;
     private boolean watching;
     private boolean closed;
 
     public interface Work<T> {
         /// @throws StoreFailure if the request fails
-        T run(Request request);
+        T run(StoreRequest request);
     }
 
     /// @param timeoutAdvice what the operator should check after a timeout
@@ -51,7 +51,7 @@ public final class Requests implements AutoCloseable {
     /// @param description what follows "Cannot" in the message of a failure
     public synchronized <T> CompletableFuture<T> submit(String description, Work<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        Request request = new Request(description, result, timeout);
+        StoreRequest request = new StoreRequest(description, result, timeout);
         if (closed)
             return CompletableFuture.failedFuture(request.failure(Kind.UNREACHABLE, "the store is closed.", null));
         unfinished.add(request);
@@ -67,7 +67,7 @@ public final class Requests implements AutoCloseable {
         return result;
     }
 
-    public CompletableFuture<Void> execute(String description, Consumer<Request> work) {
+    public CompletableFuture<Void> execute(String description, Consumer<StoreRequest> work) {
         return submit(description, request -> {
                     work.accept(request);
                     return true;
@@ -78,7 +78,7 @@ public final class Requests implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        for (Request request : unfinished) request.giveUp(Kind.UNREACHABLE, "the store is closed.");
+        for (StoreRequest request : unfinished) request.giveUp(Kind.UNREACHABLE, "the store is closed.");
         unfinished.clear();
         waiting.clear();
         notifyAll();
@@ -90,13 +90,13 @@ public final class Requests implements AutoCloseable {
     }
 
     private synchronized @Nullable Runnable next() {
-        Map.Entry<Request, Runnable> first = waiting.pollFirstEntry();
+        Map.Entry<StoreRequest, Runnable> first = waiting.pollFirstEntry();
         if (first != null) return first.getValue();
         running--;
         return null;
     }
 
-    private <T> void run(Request request, Work<T> work, CompletableFuture<T> result) {
+    private <T> void run(StoreRequest request, Work<T> work, CompletableFuture<T> result) {
         try {
             result.complete(work.run(request));
         } catch (RuntimeException | Error e) {
@@ -122,7 +122,7 @@ public final class Requests implements AutoCloseable {
         }
     }
 
-    private boolean expire(Request request) {
+    private boolean expire(StoreRequest request) {
         if (request.deadlineNs() - System.nanoTime() > 0) return false;
         waiting.remove(request);
         request.giveUp(

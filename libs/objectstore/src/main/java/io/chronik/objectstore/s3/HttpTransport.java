@@ -2,7 +2,7 @@ package io.chronik.objectstore.s3;
 
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.request.ContentStream;
-import io.chronik.objectstore.request.Request;
+import io.chronik.objectstore.request.StoreRequest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -29,7 +29,7 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 /// one writes in large pieces, can abort a stalled upload, and detects truncated documents and errors inside a 200.
 final class HttpTransport implements SdkHttpClient {
     /// The request on whose behalf the SDK is called.
-    static final ScopedValue<Request> REQUEST = ScopedValue.newInstance();
+    static final ScopedValue<StoreRequest> REQUEST = ScopedValue.newInstance();
     /// The body of a PUT.
     static final ScopedValue<Content> CONTENT = ScopedValue.newInstance();
 
@@ -52,7 +52,7 @@ final class HttpTransport implements SdkHttpClient {
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest http) {
-        Request request = REQUEST.get();
+        StoreRequest request = REQUEST.get();
         return new ExecutableHttpRequest() {
             @Override
             public HttpExecuteResponse call() throws IOException {
@@ -71,7 +71,7 @@ final class HttpTransport implements SdkHttpClient {
         // Idle connections are the JDK's, which closes them within seconds.
     }
 
-    private HttpExecuteResponse execute(SdkHttpRequest http, Request request) throws IOException {
+    private HttpExecuteResponse execute(SdkHttpRequest http, StoreRequest request) throws IOException {
         HttpURLConnection connection = prepare(http);
         request.abortWith(connection::disconnect);
         request.checkWanted();
@@ -101,7 +101,7 @@ final class HttpTransport implements SdkHttpClient {
     }
 
     /// The output is closed only after success. After a failure the store must see a broken connection.
-    private static void send(Content content, HttpURLConnection connection, Request request) throws IOException {
+    private static void send(Content content, HttpURLConnection connection, StoreRequest request) throws IOException {
         connection.setDoOutput(true);
         connection.setFixedLengthStreamingMode(content.sizeBytes());
         connection.connect();
@@ -112,7 +112,7 @@ final class HttpTransport implements SdkHttpClient {
         }
     }
 
-    private static HttpExecuteResponse receive(HttpURLConnection connection, Request request) throws IOException {
+    private static HttpExecuteResponse receive(HttpURLConnection connection, StoreRequest request) throws IOException {
         int status = connection.getResponseCode();
         if (status < 0) throw new ProtocolException("the response is not HTTP");
         InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream();
@@ -138,7 +138,7 @@ final class HttpTransport implements SdkHttpClient {
     }
 
     /// @param sizeBytes negative if unknown
-    private static byte[] document(InputStream body, long sizeBytes, Request request) throws IOException {
+    private static byte[] document(InputStream body, long sizeBytes, StoreRequest request) throws IOException {
         try (body) {
             ByteArrayOutputStream document = new ByteArrayOutputStream();
             byte[] buffer = new byte[8192];

@@ -10,7 +10,7 @@ import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.StoreOptions.Checksum;
 import io.chronik.objectstore.StoreUrl;
 import io.chronik.objectstore.request.ContentStream;
-import io.chronik.objectstore.request.Request;
+import io.chronik.objectstore.request.StoreRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -55,7 +55,7 @@ final class S3Bucket {
         T run() throws IOException;
     }
 
-    S3Bucket(StoreUrl.Bucket location, StoreOptions options, Request first) {
+    S3Bucket(StoreUrl.Bucket location, StoreOptions options, StoreRequest first) {
         this.name = location.name();
         this.keyPrefix = location.prefix().isEmpty() ? "" : location.prefix() + "/";
         this.options = options;
@@ -64,7 +64,7 @@ final class S3Bucket {
     }
 
     /// One PUT, never a multipart upload, so that a crash leaves nothing that a listing does not show.
-    void put(Request request, String key, Content content) {
+    void put(StoreRequest request, String key, Content content) {
         Checksum tried = checksum;
         try {
             put(request, key, content, tried);
@@ -75,7 +75,7 @@ final class S3Bucket {
         }
     }
 
-    private void put(Request request, String key, Content content, Checksum sent) {
+    private void put(StoreRequest request, String key, Content content, Checksum sent) {
         String eTag = call(request, () -> {
             PutObjectRequest.Builder put =
                     PutObjectRequest.builder().bucket(name).key(keyPrefix + key);
@@ -108,7 +108,7 @@ final class S3Bucket {
                     Kind.SERVER_ERROR, "the response has no ETag, so the object may not be stored." + NOT_S3, null);
     }
 
-    byte[] get(Request request, String key) {
+    byte[] get(StoreRequest request, String key) {
         return call(request, () -> {
             try (ResponseInputStream<GetObjectResponse> in = open(key, null)) {
                 Long sizeBytes = in.response().contentLength();
@@ -121,7 +121,7 @@ final class S3Bucket {
         });
     }
 
-    void read(Request request, String key, long position, int[] partSizes, ObjectStore.PartSink sink) {
+    void read(StoreRequest request, String key, long position, int[] partSizes, ObjectStore.PartSink sink) {
         long sizeBytes = Arrays.stream(partSizes).asLongStream().sum();
         call(request, () -> {
             // HTTP has no empty range.
@@ -138,7 +138,7 @@ final class S3Bucket {
         });
     }
 
-    Listing list(Request request, String prefix, String continuation) {
+    Listing list(StoreRequest request, String prefix, String continuation) {
         // Directory buckets reject a prefix that ends within a name, and SeaweedFS skips keys after it.
         String directory = keyPrefix + prefix.substring(0, prefix.lastIndexOf('/') + 1);
         ListObjectsV2Request.Builder list =
@@ -174,7 +174,7 @@ final class S3Bucket {
         }
     }
 
-    void delete(Request request, String key) {
+    void delete(StoreRequest request, String key) {
         try {
             call(
                     request,
@@ -189,7 +189,7 @@ final class S3Bucket {
         client.close();
     }
 
-    private <T> T call(Request request, Call<T> call) {
+    private <T> T call(StoreRequest request, Call<T> call) {
         try {
             return ScopedValue.where(HttpTransport.REQUEST, request).call(call::run);
         } catch (IOException | UncheckedIOException | SdkException e) {
@@ -207,7 +207,7 @@ final class S3Bucket {
         return client.getObject(get, ResponseTransformer.toInputStream(Duration.ZERO));
     }
 
-    private static void checkRange(Request request, GetObjectResponse response, long position, long sizeBytes) {
+    private static void checkRange(StoreRequest request, GetObjectResponse response, long position, long sizeBytes) {
         String range = response.contentRange();
         Long length = response.contentLength();
         boolean asRequested = range == null
@@ -228,7 +228,7 @@ final class S3Bucket {
         }
     }
 
-    private static byte[] md5(Content content, Request request) throws IOException {
+    private static byte[] md5(Content content, StoreRequest request) throws IOException {
         try (InputStream in = new ContentStream(content, request)) {
             MessageDigest digest = MessageDigest.getInstance("MD5");
             in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));

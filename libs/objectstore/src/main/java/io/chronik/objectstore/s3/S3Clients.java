@@ -2,7 +2,7 @@ package io.chronik.objectstore.s3;
 
 import io.chronik.objectstore.StoreFailure.Kind;
 import io.chronik.objectstore.StoreOptions;
-import io.chronik.objectstore.request.Request;
+import io.chronik.objectstore.request.StoreRequest;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 final class S3Clients {
     private S3Clients() {}
 
-    static S3Client create(StoreOptions options, Request first) {
+    static S3Client create(StoreOptions options, StoreRequest first) {
         HttpTransport transport;
         try {
             transport = new HttpTransport(options.timeout(), TlsSockets.trusting(options.caFile()));
@@ -44,7 +44,7 @@ final class S3Clients {
         return builder.build();
     }
 
-    private static Region region(StoreOptions options, Request first) {
+    private static Region region(StoreOptions options, StoreRequest first) {
         if (options.region().isPresent()) return Region.of(options.region().get());
         // The region of the machine says nothing about another store, and asking for it takes time outside of AWS.
         if (options.endpoint().isPresent())

@@ -3,7 +3,7 @@ package io.chronik.objectstore.s3;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.objectstore.StoreFailure.Kind;
 import io.chronik.objectstore.StoreOptions;
-import io.chronik.objectstore.request.Request;
+import io.chronik.objectstore.request.StoreRequest;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpRetryException;
@@ -29,7 +29,7 @@ final class S3Failures {
 
     private record Diagnosis(Kind kind, String problem, String advice) {}
 
-    static StoreFailure explain(Request request, Exception thrown, StoreOptions options) {
+    static StoreFailure explain(StoreRequest request, Exception thrown, StoreOptions options) {
         return StoreFailure.in(thrown).orElseGet(() -> {
             String server = options.endpoint().map(Object::toString).orElse("Amazon S3");
             Diagnosis found = thrown instanceof AwsServiceException response

@@ -5,7 +5,7 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.StoreUrl;
-import io.chronik.objectstore.request.Request;
+import io.chronik.objectstore.request.StoreRequest;
 import io.chronik.objectstore.request.Requests;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,7 @@ public final class S3Store implements ObjectStore {
         return verb + " " + location + "/" + key;
     }
 
-    private synchronized S3Bucket bucket(Request request) {
+    private synchronized S3Bucket bucket(StoreRequest request) {
         if (closed) throw request.failure(StoreFailure.Kind.UNREACHABLE, "the store is closed.", null);
         if (bucket == null) bucket = new S3Bucket(location, options, request);
         return bucket;

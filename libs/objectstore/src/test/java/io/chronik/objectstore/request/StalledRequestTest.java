@@ -37,7 +37,7 @@ class StalledRequestTest {
 
     @Test
     void progressExtendsTheDeadlineAndATrickleDoesNot() {
-        Request request = new Request("read", new CompletableFuture<>(), Duration.ofHours(1));
+        StoreRequest request = new StoreRequest("read", new CompletableFuture<>(), Duration.ofHours(1));
         long firstNs = request.deadlineNs();
 
         request.onTransferred(256 * 1024 - 1);

@@ -1,6 +1,6 @@
 package io.chronik.protocol.extension;
 
-import io.chronik.protocol.extension.RecordReader.UnknownFields;
+import io.chronik.protocol.extension.MessageReader.UnknownFields;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
@@ -20,16 +20,16 @@ public sealed interface Codec<T> {
     /// The names of the records and their components are the wire format. A later release may add components that are
     /// `Optional` or collections; any other change needs a new tag.
     ///
-    /// @param type a record, or a sealed interface of records, of the types that [RecordWriter] lists
+    /// @param type a record, or a sealed interface of records, of the types that [MessageWriter] lists
     record Json<T>(Class<T> type, boolean skipsUnknownFields) implements Codec<T> {
         @Override
         public byte[] write(T message) {
-            return RecordWriter.write(type, message);
+            return MessageWriter.write(type, message);
         }
 
         @Override
         public T read(byte[] bytes) {
-            return RecordReader.read(type, bytes, skipsUnknownFields ? UnknownFields.SKIP : UnknownFields.REJECT);
+            return MessageReader.read(type, bytes, skipsUnknownFields ? UnknownFields.SKIP : UnknownFields.REJECT);
         }
     }
 

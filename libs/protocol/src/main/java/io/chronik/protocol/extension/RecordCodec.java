@@ -5,16 +5,16 @@ public final class RecordCodec {
     private RecordCodec() {}
 
     public static <T> byte[] write(Class<T> type, T value) {
-        return RecordWriter.write(type, value);
+        return MessageWriter.write(type, value);
     }
 
     /// @throws MalformedMessage if `json` is not one value of `type`
     public static <T> T read(Class<T> type, byte[] json) {
-        return RecordReader.read(type, json, RecordReader.UnknownFields.REJECT);
+        return MessageReader.read(type, json, MessageReader.UnknownFields.REJECT);
     }
 
     /// Like [#read], for a response, to which a newer release may have added fields.
     public static <T> T readResponse(Class<T> type, byte[] json) {
-        return RecordReader.read(type, json, RecordReader.UnknownFields.SKIP);
+        return MessageReader.read(type, json, MessageReader.UnknownFields.SKIP);
     }
 }

@@ -34,9 +34,9 @@ final class AvroCodec implements PayloadCodec {
         }
         try {
             BinaryInput in = new BinaryInput(payload);
-            PayloadValidator.check(root, in, 0);
+            AvroValidator.check(root, in, 0);
             in.expectEnd();
-        } catch (Mismatch e) {
+        } catch (AvroMismatch e) {
             throw invalid(e);
         }
     }
@@ -79,7 +79,7 @@ final class AvroCodec implements PayloadCodec {
             } else {
                 decoder.copy(type, 0);
             }
-        } catch (Mismatch e) {
+        } catch (AvroMismatch e) {
             throw invalid(e);
         } catch (IOException tooLarge) {
             throw new InvalidPayloadException(String.valueOf(tooLarge.getMessage()));
@@ -97,12 +97,12 @@ final class AvroCodec implements PayloadCodec {
             }
             int sizeBytes = new BinaryInput(ByteBuffer.wrap(encoded)).readLength();
             return Arrays.copyOfRange(encoded, encoded.length - sizeBytes, encoded.length);
-        } catch (Mismatch e) {
+        } catch (AvroMismatch e) {
             throw invalid(e);
         }
     }
 
-    private InvalidPayloadException invalid(Mismatch mismatch) {
+    private InvalidPayloadException invalid(AvroMismatch mismatch) {
         String name = root.kind() == Schema.Type.RECORD ? root.schema().getName() : "";
         return new InvalidPayloadException(mismatch.describe(name));
     }

@@ -69,7 +69,7 @@ final class AvroConversions {
     private static @Nullable String json(AvroType.Default field) {
         try {
             return AvroToJson.text(field.type(), new BinaryInput(field.value()));
-        } catch (Mismatch | IOException tooLarge) {
+        } catch (AvroMismatch | IOException tooLarge) {
             // No payload that needs this default has a typed form.
             return null;
         }

@@ -99,7 +99,7 @@ public final class AvroSchemas {
             for (AvroType.Field field : record.fields()) {
                 try {
                     encoder.checkDefault(field);
-                } catch (Mismatch e) {
+                } catch (AvroMismatch e) {
                     String path = record.schema().getName() + "." + field.name();
                     throw new InvalidSchemaException(path + ": the default is not valid: " + e.describe(""));
                 }

@@ -20,7 +20,7 @@ final class AvroToJson {
         this.out = out;
     }
 
-    static String text(AvroType type, BinaryInput in) throws Mismatch, IOException {
+    static String text(AvroType type, BinaryInput in) throws AvroMismatch, IOException {
         BoundedText text = new BoundedText();
         try (JsonGenerator out = AvroJson.generator(text)) {
             new AvroToJson(in, out).copy(type, 0);
@@ -28,7 +28,7 @@ final class AvroToJson {
         return text.toString();
     }
 
-    void copy(AvroType type, int depth) throws Mismatch, IOException {
+    void copy(AvroType type, int depth) throws AvroMismatch, IOException {
         if (type.connectType() != null) {
             copyConnect(type.connectType());
             return;
@@ -43,21 +43,21 @@ final class AvroToJson {
             case FIXED -> copyBytes(type, type.schema().getFixedSize());
             case ENUM -> out.writeString(symbol(type, in.readInt()));
             case UNION -> copyBranch(type, in.readInt(), depth);
-            case RECORD -> copyRecord(type, Mismatch.descend(depth));
+            case RECORD -> copyRecord(type, AvroMismatch.descend(depth));
             case ARRAY -> {
                 out.writeStartArray();
-                copyBlocks(type, Mismatch.descend(depth));
+                copyBlocks(type, AvroMismatch.descend(depth));
                 out.writeEndArray();
             }
             case MAP -> {
                 out.writeStartObject();
-                copyBlocks(type, Mismatch.descend(depth));
+                copyBlocks(type, AvroMismatch.descend(depth));
                 out.writeEndObject();
             }
         }
     }
 
-    void copyBytes(AvroType type, int sizeBytes) throws Mismatch, IOException {
+    void copyBytes(AvroType type, int sizeBytes) throws AvroMismatch, IOException {
         byte[] bytes = in.readBytes(sizeBytes);
         switch (type.logicalForm()) {
             case DecimalForm decimal when DecimalForm.isPrintable(bytes) -> out.writeNumber(decimal.decode(bytes));
@@ -71,7 +71,7 @@ final class AvroToJson {
         }
     }
 
-    private void copyConnect(ConnectType type) throws Mismatch, IOException {
+    private void copyConnect(ConnectType type) throws AvroMismatch, IOException {
         switch (type) {
             case ConnectType.Text text -> out.writeString(text.decode(readString()));
             case ConnectType.FixedScale fixed -> copyDecimal(fixed.scale());
@@ -85,7 +85,7 @@ final class AvroToJson {
         }
     }
 
-    private void copyDecimal(int scale) throws Mismatch, IOException {
+    private void copyDecimal(int scale) throws AvroMismatch, IOException {
         byte[] bytes = in.readBytes(in.readLength());
         String number = ConnectType.decimal(bytes, scale);
         if (number == null) out.writeString(new String(bytes, StandardCharsets.ISO_8859_1));
@@ -98,7 +98,7 @@ final class AvroToJson {
         return otherwise == null || type.shownAs().hasEnumSymbol(symbol) ? symbol : otherwise;
     }
 
-    private void copyInteger(AvroType type) throws Mismatch, IOException {
+    private void copyInteger(AvroType type) throws AvroMismatch, IOException {
         long value = in.readLong();
         if (type.logicalForm() instanceof TimeForm time && time.isPrintable(value)) {
             out.writeString(time.decode(value));
@@ -111,7 +111,7 @@ final class AvroToJson {
         }
     }
 
-    private void copyBranch(AvroType union, int index, int depth) throws Mismatch, IOException {
+    private void copyBranch(AvroType union, int index, int depth) throws AvroMismatch, IOException {
         AvroType branch = union.branches().get(index);
         if (union.needsBranchName(index)) {
             out.writeStartObject();
@@ -123,7 +123,7 @@ final class AvroToJson {
         }
     }
 
-    private void copyRecord(AvroType record, int depth) throws Mismatch, IOException {
+    private void copyRecord(AvroType record, int depth) throws AvroMismatch, IOException {
         out.writeStartObject();
         for (AvroType.Field field : record.fields()) {
             out.writeFieldName(field.name());
@@ -136,7 +136,7 @@ final class AvroToJson {
         out.writeEndObject();
     }
 
-    private void copyBlocks(AvroType collection, int depth) throws Mismatch, IOException {
+    private void copyBlocks(AvroType collection, int depth) throws AvroMismatch, IOException {
         for (long header = in.readLong(); header != 0; header = in.readLong()) {
             if (header < 0) {
                 in.readLength();
@@ -150,7 +150,7 @@ final class AvroToJson {
         }
     }
 
-    private String readString() throws Mismatch {
+    private String readString() throws AvroMismatch {
         return new String(in.readBytes(in.readLength()), StandardCharsets.UTF_8);
     }
 }

@@ -18,7 +18,7 @@ final class BinaryOutput {
         size = sizeBytes;
     }
 
-    void writeLong(long value) throws Mismatch {
+    void writeLong(long value) throws AvroMismatch {
         long zigzag = (value << 1) ^ (value >> 63);
         for (; (zigzag & ~0x7fL) != 0; zigzag >>>= 7) {
             writeByte((int) zigzag | 0x80);
@@ -26,30 +26,30 @@ final class BinaryOutput {
         writeByte((int) zigzag);
     }
 
-    void writeLittleEndian(long bits, int sizeBytes) throws Mismatch {
+    void writeLittleEndian(long bits, int sizeBytes) throws AvroMismatch {
         for (int i = 0; i < sizeBytes; i++) {
             writeByte((int) (bits >>> (i * Byte.SIZE)));
         }
     }
 
-    void writeWithLength(byte[] value) throws Mismatch {
+    void writeWithLength(byte[] value) throws AvroMismatch {
         writeLong(value.length);
         write(value);
     }
 
-    void write(byte[] value) throws Mismatch {
+    void write(byte[] value) throws AvroMismatch {
         reserve(value.length);
         System.arraycopy(value, 0, bytes, size, value.length);
         size += value.length;
     }
 
-    void fill(int value, int count) throws Mismatch {
+    void fill(int value, int count) throws AvroMismatch {
         reserve(count);
         Arrays.fill(bytes, size, size + count, (byte) value);
         size += count;
     }
 
-    void writeByte(int value) throws Mismatch {
+    void writeByte(int value) throws AvroMismatch {
         reserve(1);
         bytes[size++] = (byte) value;
     }
@@ -58,9 +58,9 @@ final class BinaryOutput {
         return Arrays.copyOf(bytes, size);
     }
 
-    private void reserve(int count) throws Mismatch {
+    private void reserve(int count) throws AvroMismatch {
         if (count > MAX_BYTES - size) {
-            throw Mismatch.limit("the encoded value is larger than the limit of " + MAX_BYTES + " bytes");
+            throw AvroMismatch.limit("the encoded value is larger than the limit of " + MAX_BYTES + " bytes");
         }
         if (size + count > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.clamp(2L * bytes.length, size + count, MAX_BYTES));

@@ -33,10 +33,10 @@ final class ConnectValues {
         return applies ? connect : null;
     }
 
-    static void write(ConnectType connect, AvroType type, JsonNode value, BinaryOutput out) throws Mismatch {
+    static void write(ConnectType connect, AvroType type, JsonNode value, BinaryOutput out) throws AvroMismatch {
         switch (connect) {
             case ConnectType.Count count -> out.writeLong(count(count, type, value.asText()));
-            case ConnectType.Text text -> out.writeWithLength(JsonScalars.utf8(iso(text.dataType(), value.asText())));
+            case ConnectType.Text text -> out.writeWithLength(AvroScalars.utf8(iso(text.dataType(), value.asText())));
             case ConnectType.FixedScale fixed -> {
                 int precision = fixed.precision() > 0 ? fixed.precision() : DecimalForm.MAX_DIGITS;
                 DecimalForm form = new DecimalForm(precision, fixed.scale());
@@ -44,7 +44,7 @@ final class ConnectValues {
                 out.writeWithLength(value.isNumber() ? form.encode(value) : form.encodeBytes(value.asText()));
             }
             case ConnectType.VariableScale _ -> {
-                if (!DecimalForm.matches(value)) throw new Mismatch("expected a number such as 1234.5");
+                if (!DecimalForm.matches(value)) throw new AvroMismatch("expected a number such as 1234.5");
                 BigDecimal number = DecimalForm.number(value);
                 int scale = Math.clamp(number.scale(), 0, DecimalForm.MAX_DIGITS);
                 byte[] unscaled = new DecimalForm(DecimalForm.MAX_DIGITS, scale).encode(value);
@@ -54,16 +54,16 @@ final class ConnectValues {
         }
     }
 
-    private static long count(ConnectType.Count count, AvroType type, String text) throws Mismatch {
+    private static long count(ConnectType.Count count, AvroType type, String text) throws AvroMismatch {
         Long special = count.special(text);
         long number =
                 special != null ? special : new TimeForm(kind(count.dataType()), count.fractionDigits()).encode(text);
-        if (type.kind() == Schema.Type.INT && number != (int) number) throw JsonScalars.outOfRange(type);
+        if (type.kind() == Schema.Type.INT && number != (int) number) throw AvroScalars.outOfRange(type);
         return number;
     }
 
     /// Debezium ends these texts with `Z` also if they have no time zone.
-    private static String iso(Scalar type, String text) throws Mismatch {
+    private static String iso(Scalar type, String text) throws AvroMismatch {
         if (BEYOND_ISO.contains(text)) return text;
         String local = text.endsWith("Z") ? text.substring(0, text.length() - 1) : text;
         try {

@@ -39,29 +39,29 @@ record DecimalForm(int precision, int scale) implements LogicalForm {
 
     /// Avro's own JSON encoding writes a decimal as its bytes. Nearly any text is the bytes of some number, so it is
     /// only taken as such if no person could have meant it as text.
-    byte[] encodeBytes(String text) throws Mismatch {
+    byte[] encodeBytes(String text) throws AvroMismatch {
         if (!NEVER_TYPED.matcher(text).find()
                 || NUMBER_IN_CONTROLS.matcher(text).matches()) {
-            throw new Mismatch("expected a number such as 1234.5, with a decimal point and no other separators");
+            throw new AvroMismatch("expected a number such as 1234.5, with a decimal point and no other separators");
         }
-        byte[] bytes = JsonScalars.latin1(text);
+        byte[] bytes = AvroScalars.latin1(text);
         if (isPrintable(bytes) && decode(bytes).precision() > precision) {
-            throw new Mismatch("expected a number with at most " + precision + " digits");
+            throw new AvroMismatch("expected a number with at most " + precision + " digits");
         }
         return bytes;
     }
 
-    byte[] encode(JsonNode value) throws Mismatch {
+    byte[] encode(JsonNode value) throws AvroMismatch {
         BigDecimal number = number(value);
         if (number.signum() == 0) {
             return new byte[1];
         }
         int integerDigits = Math.min(precision, MAX_DIGITS) - scale;
         if ((long) number.precision() - number.scale() > integerDigits) {
-            throw new Mismatch("the decimal has more than " + integerDigits + " digits before the point");
+            throw new AvroMismatch("the decimal has more than " + integerDigits + " digits before the point");
         }
         if (number.stripTrailingZeros().scale() > scale) {
-            throw new Mismatch("the decimal has more than " + scale + " digits after the point");
+            throw new AvroMismatch("the decimal has more than " + scale + " digits after the point");
         }
         return number.setScale(scale).unscaledValue().toByteArray();
     }

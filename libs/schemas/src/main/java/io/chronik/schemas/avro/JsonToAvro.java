@@ -24,24 +24,24 @@ final class JsonToAvro {
         stepsLeft = BASE_STEPS + STEPS_PER_CHAR * jsonChars;
     }
 
-    byte[] encode(AvroType type, JsonNode value) throws Mismatch {
+    byte[] encode(AvroType type, JsonNode value) throws AvroMismatch {
         write(type, value, 0);
         return out.toByteArray();
     }
 
-    byte[] encodeDefault(AvroType.Field field) throws Mismatch {
+    byte[] encodeDefault(AvroType.Field field) throws AvroMismatch {
         checkDefault(field);
         return out.toByteArray();
     }
 
     /// Checks that the field's default, if it has one, is a value of its type.
-    void checkDefault(AvroType.Field field) throws Mismatch {
+    void checkDefault(AvroType.Field field) throws AvroMismatch {
         if (field.defaultValue() != null) {
             writeDefault(field.type(), field.defaultValue(), 0);
         }
     }
 
-    private void write(AvroType type, JsonNode value, int depth) throws Mismatch {
+    private void write(AvroType type, JsonNode value, int depth) throws AvroMismatch {
         spend(value.isTextual() ? 1 + value.asText().length() / CHARS_PER_STEP : 1);
         ConnectType connect = inDefault ? null : ConnectValues.typeFor(type, value);
         if (connect != null) {
@@ -49,40 +49,40 @@ final class JsonToAvro {
             return;
         }
         switch (type.kind()) {
-            case RECORD -> writeRecord(type, value, Mismatch.descend(depth));
-            case ARRAY -> writeArray(type, value, Mismatch.descend(depth));
-            case MAP -> writeMap(type, value, Mismatch.descend(depth));
+            case RECORD -> writeRecord(type, value, AvroMismatch.descend(depth));
+            case ARRAY -> writeArray(type, value, AvroMismatch.descend(depth));
+            case MAP -> writeMap(type, value, AvroMismatch.descend(depth));
             case UNION -> writeUnion(type, value, depth);
-            default -> JsonScalars.write(type, value, inDefault, out);
+            default -> AvroScalars.write(type, value, inDefault, out);
         }
     }
 
-    private void writeRecord(AvroType record, JsonNode value, int depth) throws Mismatch {
-        JsonScalars.expect(value.isObject(), record, value);
+    private void writeRecord(AvroType record, JsonNode value, int depth) throws AvroMismatch {
+        AvroScalars.expect(value.isObject(), record, value);
         if (!inDefault) {
             rejectUnknownFields(record, value);
         }
         for (AvroType.Field field : record.fields()) {
             try {
                 writeField(field, value, depth);
-            } catch (Mismatch e) {
+            } catch (AvroMismatch e) {
                 throw e.inField(field.name());
             }
         }
     }
 
-    private void rejectUnknownFields(AvroType record, JsonNode value) throws Mismatch {
+    private void rejectUnknownFields(AvroType record, JsonNode value) throws AvroMismatch {
         spend(value.size());
         for (Map.Entry<String, JsonNode> entry : value.properties()) {
             String name = entry.getKey();
             if (record.schema().getField(name) == null) {
-                throw new Mismatch(TypeNames.of(record.schema()) + " has no such field")
+                throw new AvroMismatch(TypeNames.of(record.schema()) + " has no such field")
                         .inField(name.substring(0, Math.min(name.length(), MAX_QUOTED_CHARS)));
             }
         }
     }
 
-    private void writeField(AvroType.Field field, JsonNode record, int depth) throws Mismatch {
+    private void writeField(AvroType.Field field, JsonNode record, int depth) throws AvroMismatch {
         JsonNode value = record.get(field.name());
         if (value != null) {
             write(field.type(), value, depth);
@@ -91,11 +91,11 @@ final class JsonToAvro {
         } else if (!inDefault && field.type().schema().isNullable()) {
             write(field.type(), NullNode.getInstance(), depth);
         } else {
-            throw new Mismatch("the field is missing, and has no default");
+            throw new AvroMismatch("the field is missing, and has no default");
         }
     }
 
-    private void writeDefault(AvroType type, JsonNode value, int depth) throws Mismatch {
+    private void writeDefault(AvroType type, JsonNode value, int depth) throws AvroMismatch {
         boolean wasInDefault = inDefault;
         inDefault = true;
         try {
@@ -105,8 +105,8 @@ final class JsonToAvro {
         }
     }
 
-    private void writeArray(AvroType array, JsonNode value, int depth) throws Mismatch {
-        JsonScalars.expect(value.isArray(), array, value);
+    private void writeArray(AvroType array, JsonNode value, int depth) throws AvroMismatch {
+        AvroScalars.expect(value.isArray(), array, value);
         startBlock(value);
         for (int i = 0; i < value.size(); i++) {
             writeItem(array, i, value.get(i), depth);
@@ -114,43 +114,43 @@ final class JsonToAvro {
         out.writeLong(0);
     }
 
-    private void writeMap(AvroType map, JsonNode value, int depth) throws Mismatch {
-        JsonScalars.expect(value.isObject(), map, value);
+    private void writeMap(AvroType map, JsonNode value, int depth) throws AvroMismatch {
+        AvroScalars.expect(value.isObject(), map, value);
         startBlock(value);
         int index = 0;
         for (Map.Entry<String, JsonNode> entry : value.properties()) {
             spend(entry.getKey().length() / CHARS_PER_STEP);
-            out.writeWithLength(JsonScalars.utf8(entry.getKey()));
+            out.writeWithLength(AvroScalars.utf8(entry.getKey()));
             writeItem(map, index++, entry.getValue(), depth);
         }
         out.writeLong(0);
     }
 
-    private void startBlock(JsonNode collection) throws Mismatch {
+    private void startBlock(JsonNode collection) throws AvroMismatch {
         if (!collection.isEmpty()) {
             out.writeLong(collection.size());
         }
     }
 
-    private void writeItem(AvroType collection, int index, JsonNode item, int depth) throws Mismatch {
+    private void writeItem(AvroType collection, int index, JsonNode item, int depth) throws AvroMismatch {
         try {
             write(collection.element(), item, depth);
-        } catch (Mismatch e) {
+        } catch (AvroMismatch e) {
             throw e.inItem(index);
         }
     }
 
     /// Writes the first candidate that fits. If none does, the error is that of the likeliest.
-    private void writeUnion(AvroType union, JsonNode value, int depth) throws Mismatch {
+    private void writeUnion(AvroType union, JsonNode value, int depth) throws AvroMismatch {
         spend(union.branches().size());
         int start = out.size();
-        Mismatch first = null;
+        AvroMismatch first = null;
         for (UnionBranches.Candidate candidate : UnionBranches.candidates(union, value, inDefault)) {
             try {
                 out.writeLong(candidate.index());
                 write(union.branches().get(candidate.index()), candidate.value(), depth);
                 return;
-            } catch (Mismatch e) {
+            } catch (AvroMismatch e) {
                 if (e.isLimit()) {
                     throw e;
                 }
@@ -159,13 +159,13 @@ final class JsonToAvro {
                 out.truncate(start);
             }
         }
-        throw first == null ? JsonScalars.unexpected(union, value) : first;
+        throw first == null ? AvroScalars.unexpected(union, value) : first;
     }
 
-    private void spend(int steps) throws Mismatch {
+    private void spend(int steps) throws AvroMismatch {
         stepsLeft -= steps;
         if (stepsLeft < 0) {
-            throw Mismatch.limit("the value has too many nested defaults or possible union branches to encode");
+            throw AvroMismatch.limit("the value has too many nested defaults or possible union branches to encode");
         }
     }
 }

@@ -33,9 +33,9 @@ sealed interface LogicalForm permits DecimalForm, TimeForm, LogicalForm.UuidForm
     record UuidForm() implements LogicalForm {
         private static final Pattern TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-        static void require(String text) throws Mismatch {
+        static void require(String text) throws AvroMismatch {
             if (!TEXT.matcher(text).matches()) {
-                throw new Mismatch("expected a UUID such as 123e4567-e89b-12d3-a456-426614174000");
+                throw new AvroMismatch("expected a UUID such as 123e4567-e89b-12d3-a456-426614174000");
             }
         }
 
@@ -45,10 +45,10 @@ sealed interface LogicalForm permits DecimalForm, TimeForm, LogicalForm.UuidForm
         }
 
         /// Encodes the text, and also takes the 16 bytes of Avro's own JSON encoding, unless they read as text.
-        byte[] encode(String text) throws Mismatch {
+        byte[] encode(String text) throws AvroMismatch {
             if (text.length() == 16
                     && text.chars().anyMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c))) {
-                return JsonScalars.latin1(text);
+                return AvroScalars.latin1(text);
             }
             require(text);
             return HexFormat.of().parseHex(text.replace("-", ""));

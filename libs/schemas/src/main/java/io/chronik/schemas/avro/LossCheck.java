@@ -66,12 +66,12 @@ final class LossCheck {
         try {
             BinaryInput in = new BinaryInput(payload);
             return root.kind() == Schema.Type.BYTES ? showsBytes(root, in, payload.remaining()) : shows(root, in, 0);
-        } catch (Mismatch | IOException invalid) {
+        } catch (AvroMismatch | IOException invalid) {
             return false;
         }
     }
 
-    private boolean shows(AvroType type, BinaryInput in, int depth) throws Mismatch, IOException {
+    private boolean shows(AvroType type, BinaryInput in, int depth) throws AvroMismatch, IOException {
         return switch (type.kind()) {
             case INT, LONG -> showsInteger(type, in.readLong());
             case STRING, BYTES -> showsBytes(type, in, in.readLength());
@@ -85,10 +85,10 @@ final class LossCheck {
                 int index = in.readIndex(type.branches().size(), "branches");
                 yield showsBranch(type, index, in) && shows(type.branches().get(index), in, depth);
             }
-            case RECORD -> showsFields(type, in, Mismatch.descend(depth));
-            case ARRAY, MAP -> showsBlocks(type, in, Mismatch.descend(depth));
+            case RECORD -> showsFields(type, in, AvroMismatch.descend(depth));
+            case ARRAY, MAP -> showsBlocks(type, in, AvroMismatch.descend(depth));
             case NULL, BOOLEAN, FLOAT, DOUBLE -> {
-                PayloadValidator.check(type, in, depth);
+                AvroValidator.check(type, in, depth);
                 yield true;
             }
         };
@@ -109,7 +109,7 @@ final class LossCheck {
         };
     }
 
-    private static boolean showsBytes(AvroType type, BinaryInput in, int sizeBytes) throws Mismatch {
+    private static boolean showsBytes(AvroType type, BinaryInput in, int sizeBytes) throws AvroMismatch {
         if (!mayLose(type)) {
             in.skip(sizeBytes);
             return true;
@@ -128,7 +128,7 @@ final class LossCheck {
         return DecimalForm.isPrintable(bytes) && (bytes.length == 1 || bytes[0] != (bytes[1] >> 7));
     }
 
-    private boolean showsBranch(AvroType union, int index, BinaryInput in) throws Mismatch, IOException {
+    private boolean showsBranch(AvroType union, int index, BinaryInput in) throws AvroMismatch, IOException {
         AvroType branch = union.branches().get(index);
         if (branch.kind() == Schema.Type.NULL || !mayLose(union)) return true;
         List<Conversion> others = rivals.computeIfAbsent(new Branch(union, index), this::findRivals);
@@ -159,14 +159,14 @@ final class LossCheck {
                 || (conversion instanceof Conversion.Elements all && all.isMap());
     }
 
-    private boolean showsFields(AvroType record, BinaryInput in, int depth) throws Mismatch, IOException {
+    private boolean showsFields(AvroType record, BinaryInput in, int depth) throws AvroMismatch, IOException {
         // A decimal with a variable scale is written without an exponent, which hides a negative scale.
         if (record.connectType() != null) return in.readInt() >= 0 && isShortestNumber(in.readBytes(in.readLength()));
         for (AvroType.Field field : record.storedFields()) if (!shows(field.type(), in, depth)) return false;
         return true;
     }
 
-    private boolean showsBlocks(AvroType type, BinaryInput in, int depth) throws Mismatch, IOException {
+    private boolean showsBlocks(AvroType type, BinaryInput in, int depth) throws AvroMismatch, IOException {
         Set<String> keys = type.kind() == Schema.Type.MAP ? new HashSet<>() : null;
         for (long header = in.readLong(); header != 0; header = in.readLong()) {
             if (header < 0) in.readLength();

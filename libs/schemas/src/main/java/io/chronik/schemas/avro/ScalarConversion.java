@@ -72,7 +72,7 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
         try {
             new AvroToJson(encoded, out).copy(current, 0);
             return true;
-        } catch (Mismatch e) {
+        } catch (AvroMismatch e) {
             throw new IllegalStateException("cannot decode a value that was just encoded", e);
         }
     }
@@ -82,17 +82,17 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
             BinaryOutput out = new BinaryOutput();
             encode(former, value, out);
             return new BinaryInput(ByteBuffer.wrap(out.toByteArray()));
-        } catch (Mismatch | IllegalArgumentException | ArithmeticException | DateTimeException otherValue) {
+        } catch (AvroMismatch | IllegalArgumentException | ArithmeticException | DateTimeException otherValue) {
             return null;
         }
     }
 
-    private static void encode(AvroType type, JsonNode value, BinaryOutput out) throws Mismatch {
+    private static void encode(AvroType type, JsonNode value, BinaryOutput out) throws AvroMismatch {
         switch (type.kind()) {
             case BOOLEAN -> out.writeByte(ColumnValues.bool(value) ? 1 : 0);
             case INT -> {
                 long number = integer(type, value);
-                JsonScalars.expect(number == (int) number, type, value);
+                AvroScalars.expect(number == (int) number, type, value);
                 out.writeLong(number);
             }
             case LONG -> out.writeLong(integer(type, value));
@@ -104,16 +104,16 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
             case FIXED -> {
                 byte[] bytes = bytes(type, value);
                 int padding = type.schema().getFixedSize() - bytes.length;
-                JsonScalars.expect(padding == 0 || (padding > 0 && scale(type) != null), type, value);
+                AvroScalars.expect(padding == 0 || (padding > 0 && scale(type) != null), type, value);
                 if (padding > 0) out.fill(bytes[0] < 0 ? -1 : 0, padding);
                 out.write(bytes);
             }
             case RECORD -> encodeVariableScale(type, value, out);
-            default -> JsonScalars.write(type, value, false, out);
+            default -> AvroScalars.write(type, value, false, out);
         }
     }
 
-    private static void encodeVariableScale(AvroType type, JsonNode value, BinaryOutput out) throws Mismatch {
+    private static void encodeVariableScale(AvroType type, JsonNode value, BinaryOutput out) throws AvroMismatch {
         if (type.connectType() == null) {
             for (AvroType.Field field : type.fields()) encode(field.type(), value.path(field.name()), out);
         } else {
@@ -123,7 +123,7 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
         }
     }
 
-    private static long integer(AvroType type, JsonNode value) throws Mismatch {
+    private static long integer(AvroType type, JsonNode value) throws AvroMismatch {
         if (type.connectType() instanceof ConnectType.Count count && !isNumber(value)) {
             Long special = count.special(value.asText());
             return special != null
@@ -132,7 +132,7 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
         }
         if (type.logicalForm() instanceof TimeForm time) {
             if (!isNumber(value)) return time(time, value);
-            JsonScalars.expect(!time.isPrintable(ColumnValues.number(value).longValueExact()), type, value);
+            AvroScalars.expect(!time.isPrintable(ColumnValues.number(value).longValueExact()), type, value);
         }
         Schema.Type shown = type.shownAs().getType();
         BigDecimal number = shown == Schema.Type.FLOAT || shown == Schema.Type.DOUBLE
@@ -141,7 +141,7 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
         return number.longValueExact();
     }
 
-    private static long time(TimeForm form, JsonNode value) throws Mismatch {
+    private static long time(TimeForm form, JsonNode value) throws AvroMismatch {
         String text = ColumnValues.text(value);
         return switch (form.kind()) {
             case DATE -> ColumnValues.date(text).toEpochDay();
@@ -150,10 +150,10 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
         };
     }
 
-    private static byte[] bytes(AvroType type, JsonNode value) throws Mismatch {
+    private static byte[] bytes(AvroType type, JsonNode value) throws AvroMismatch {
         Integer scale = scale(type);
         if (scale != null) {
-            JsonScalars.expect(Math.abs((long) scale) <= DecimalForm.MAX_DIGITS, type, value);
+            AvroScalars.expect(Math.abs((long) scale) <= DecimalForm.MAX_DIGITS, type, value);
             return ColumnValues.number(value)
                     .movePointRight(scale)
                     .toBigIntegerExact()
@@ -161,8 +161,8 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
         }
         String text = ColumnValues.text(value);
         if (type.logicalForm() instanceof UuidForm uuid) return uuid.encode(text);
-        if (type.connectType() instanceof ConnectType.Text time) return JsonScalars.utf8(stored(time, text));
-        return type.shownAs().getType() == Schema.Type.STRING ? JsonScalars.utf8(text) : JsonScalars.latin1(text);
+        if (type.connectType() instanceof ConnectType.Text time) return AvroScalars.utf8(stored(time, text));
+        return type.shownAs().getType() == Schema.Type.STRING ? AvroScalars.utf8(text) : AvroScalars.latin1(text);
     }
 
     /// The text that Debezium writes for a time.

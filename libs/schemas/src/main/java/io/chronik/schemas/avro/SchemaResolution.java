@@ -27,11 +27,11 @@ final class SchemaResolution {
 
     private final IdentityHashMap<Schema, Set<Schema>> writersByReader = new IdentityHashMap<>();
     private final Deque<Pair> pending = new ArrayDeque<>();
-    private final Findings findings;
+    private final AvroFindings findings;
     private long steps;
 
     private SchemaResolution(Direction direction) {
-        findings = new Findings(direction);
+        findings = new AvroFindings(direction);
     }
 
     static CompatibilityReport compare(Schema newSchema, Schema oldSchema, Direction direction) {

@@ -26,8 +26,8 @@ record TimeForm(Kind kind, int fractionDigits) implements LogicalForm {
             this.example = example;
         }
 
-        Mismatch expected() {
-            return new Mismatch("expected " + example);
+        AvroMismatch expected() {
+            return new AvroMismatch("expected " + example);
         }
     }
 
@@ -64,7 +64,7 @@ record TimeForm(Kind kind, int fractionDigits) implements LogicalForm {
         };
     }
 
-    long encode(String text) throws Mismatch {
+    long encode(String text) throws AvroMismatch {
         try {
             return switch (kind) {
                 case DATE -> LocalDate.parse(text).toEpochDay();
@@ -75,7 +75,7 @@ record TimeForm(Kind kind, int fractionDigits) implements LogicalForm {
         } catch (DateTimeException e) {
             throw kind.expected();
         } catch (ArithmeticException e) {
-            throw new Mismatch("the time is out of range, or has more than " + fractionDigits + " fractional digits");
+            throw new AvroMismatch("the time is out of range, or has more than " + fractionDigits + " fractional digits");
         }
     }
 

@@ -213,7 +213,7 @@ final class TypedAvro {
                             allNames,
                             of(field.type(), List.of()),
                             ByteBuffer.wrap(new JsonToAvro(0).encodeDefault(field))));
-        } catch (Mismatch invalid) {
+        } catch (AvroMismatch invalid) {
             // Registries accept schemas with invalid defaults. Such a field has no value.
             return Stream.of();
         }

@@ -75,7 +75,7 @@ final class UnionBranches {
     }
 
     private static boolean isReal(JsonNode value) {
-        return value.isNumber() || JsonScalars.isNonFinite(value);
+        return value.isNumber() || AvroScalars.isNonFinite(value);
     }
 
     private static boolean hasFieldsOf(AvroType record, JsonNode value) {

@@ -15,7 +15,7 @@ import io.chronik.schemas.json.graph.Subschema;
 import io.chronik.schemas.json.graph.WorkBudget;
 import io.chronik.schemas.json.scan.ScanValidator;
 import io.chronik.schemas.json.validation.GraphValidator;
-import io.chronik.schemas.json.validation.Violation;
+import io.chronik.schemas.json.validation.JsonViolation;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +54,7 @@ final class JsonPayloadCodec implements PayloadCodec {
 
     @Override
     public byte[] fromJson(String json) throws InvalidPayloadException {
-        String checked = TimeFormats.apply(type.get(), json, read(json, DuplicateNames.REJECT));
+        String checked = TimeFormatCheck.apply(type.get(), json, read(json, DuplicateNames.REJECT));
         validate(checked);
         return JsonText.compact(checked).getBytes(StandardCharsets.UTF_8);
     }
@@ -62,7 +62,7 @@ final class JsonPayloadCodec implements PayloadCodec {
     /// A property that occurs twice is rejected, because consumers differ in which value they take.
     private void validate(String json) throws InvalidPayloadException {
         JsonNode value = read(json, DuplicateNames.REJECT);
-        Optional<Violation> violation =
+        Optional<JsonViolation> violation =
                 validator.get().firstViolation(root, value, WorkBudget.forValidating(json.length()));
         if (violation.isPresent())
             throw new InvalidPayloadException(violation.get().message());

@@ -25,14 +25,14 @@ final class FieldCompatibility {
         GROUP
     }
 
-    private final Findings findings;
+    private final ProtobufFindings findings;
     private final BiConsumer<Descriptor, Descriptor> compareMessages;
 
     /// Keyed by the reader's and the writer's enum: many fields can share one large enum.
     private final Map<List<Object>, Boolean> hasAllConstants = new HashMap<>();
 
     /// @param compareMessages takes the reader's and the writer's type of a message field
-    FieldCompatibility(Findings findings, BiConsumer<Descriptor, Descriptor> compareMessages) {
+    FieldCompatibility(ProtobufFindings findings, BiConsumer<Descriptor, Descriptor> compareMessages) {
         this.findings = findings;
         this.compareMessages = compareMessages;
     }

@@ -22,20 +22,20 @@ import java.util.stream.Collectors;
 final class ProtobufCompatibility {
     private record Pair(Descriptor reader, Descriptor writer) {}
 
-    private final Findings findings;
+    private final ProtobufFindings findings;
     private final FieldCompatibility fields;
     private final Set<Pair> seen = new HashSet<>();
 
     /// A queue rather than recursion: a chain of fields can lead through every message of a schema.
     private final Deque<Pair> pending = new ArrayDeque<>();
 
-    private ProtobufCompatibility(Findings findings) {
+    private ProtobufCompatibility(ProtobufFindings findings) {
         this.findings = findings;
         this.fields = new FieldCompatibility(findings, this::enqueue);
     }
 
     static CompatibilityReport check(FileDescriptor newFile, FileDescriptor oldFile, Direction direction) {
-        var findings = new Findings(direction);
+        var findings = new ProtobufFindings(direction);
         boolean backward = direction == Direction.BACKWARD;
         new ProtobufCompatibility(findings).compareFiles(backward ? newFile : oldFile, backward ? oldFile : newFile);
         return findings.report();

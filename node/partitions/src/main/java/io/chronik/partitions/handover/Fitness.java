@@ -13,7 +13,7 @@ import io.chronik.partitions.lease.VoterStatus;
 import io.chronik.quorum.AppliedImage;
 import io.chronik.quorum.MetadataLog;
 import io.chronik.quorum.membership.ControllerSession;
-import io.chronik.quorum.membership.SessionSettings;
+import io.chronik.quorum.membership.RegistrationSettings;
 import java.util.Map;
 
 /// Whether this node may serve and can work: its lease and its self-check, wired together. Real and simulated
@@ -30,7 +30,7 @@ public final class Fitness {
     public record Environment(Lane lane, LoadAwareClock clock, PeerNetwork peers, WatchedDisk disk) {}
 
     public Fitness(AppliedImage image, MetadataLog log, ControllerSession session, Environment on) {
-        SessionSettings node = session.settings();
+        RegistrationSettings node = session.settings();
         this.image = image;
         this.log = log;
         this.roles = new AppliedRoles(image);

@@ -11,7 +11,7 @@ import io.chronik.net.peer.PeerNetwork;
 import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.partitions.lease.Lease;
 import io.chronik.quorum.membership.ControllerSession;
-import io.chronik.quorum.membership.SessionSettings;
+import io.chronik.quorum.membership.RegistrationSettings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +54,7 @@ public final class SelfCheck {
 
     /// The timers of `lane` must run on the thread that sends heartbeats.
     public SelfCheck(
-            SessionSettings node,
+            RegistrationSettings node,
             Lane lane,
             LoadAwareClock clock,
             PeerNetwork peers,

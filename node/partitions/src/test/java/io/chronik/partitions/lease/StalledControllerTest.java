@@ -13,7 +13,7 @@ import io.chronik.partitions.handover.SelfCheck;
 import io.chronik.partitions.handover.WatchedDisk;
 import io.chronik.quorum.ScriptedLog;
 import io.chronik.quorum.membership.ControllerSession;
-import io.chronik.quorum.membership.SessionSettings;
+import io.chronik.quorum.membership.RegistrationSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
@@ -66,7 +66,7 @@ class StalledControllerTest {
 
     private ControllerSession serving() {
         var clock = LoadAwareClock.realTime();
-        var node = new SessionSettings(1, "c", new Uuid(1, 1), new Uuid(2, 2), List.of(), null, 0, -1, 250, SESSION_MS);
+        var node = new RegistrationSettings(1, "c", new Uuid(1, 1), new Uuid(2, 2), List.of(), null, 0, -1, 250, SESSION_MS);
         var started = new ControllerSession(
                 node,
                 time.lane(),

@@ -8,7 +8,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.AlterConfigs;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.metadata.controller.nodes.NodeLifecycle;
-import io.chronik.metadata.controller.nodes.ProducerIds;
+import io.chronik.metadata.controller.nodes.ProducerIdBlocks;
 import io.chronik.metadata.controller.nodes.UnregisterNode;
 import io.chronik.metadata.controller.partitions.AlterPartitions;
 import io.chronik.metadata.controller.partitions.AlterReassignments;
@@ -303,7 +303,7 @@ public final class ControllerRequests {
                     ApiKeys.ALLOCATE_PRODUCER_IDS,
                     COMMITTED,
                     _ -> PRODUCER_IDS_TIMEOUT_MS,
-                    (request, context) -> ProducerIds.allocate(request, context.newest()),
+                    (request, context) -> ProducerIdBlocks.allocate(request, context.newest()),
                     AllocateProducerIdsResponse::new);
 
     /// The requests of clients, which any node forwards.

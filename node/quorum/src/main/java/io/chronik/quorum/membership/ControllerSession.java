@@ -80,7 +80,7 @@ public final class ControllerSession {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerSession.class);
 
-    private final SessionSettings node;
+    private final RegistrationSettings node;
     private final Lane lane;
     private final LoadAwareClock clock;
     private final PeerNetwork peers;
@@ -138,7 +138,7 @@ public final class ControllerSession {
 
     /// `lane` must not be shared.
     public ControllerSession(
-            SessionSettings node,
+            RegistrationSettings node,
             Lane lane,
             LoadAwareClock clock,
             PeerNetwork peers,
@@ -224,7 +224,7 @@ public final class ControllerSession {
         return lane.nowMs() < connectedUntilMs;
     }
 
-    public SessionSettings settings() {
+    public RegistrationSettings settings() {
         return node;
     }
 

@@ -19,7 +19,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 final class SessionRequests {
     private SessionRequests() {}
 
-    static BrokerRegistrationRequest.Builder registration(SessionSettings node) {
+    static BrokerRegistrationRequest.Builder registration(RegistrationSettings node) {
         ListenerCollection listeners = new ListenerCollection();
         for (NodeImage.Endpoint endpoint : node.endpoints()) {
             listeners.add(new Listener()

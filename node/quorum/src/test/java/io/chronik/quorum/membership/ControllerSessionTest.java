@@ -27,7 +27,7 @@ import org.apache.kafka.common.requests.BrokerRegistrationResponse;
 import org.junit.jupiter.api.Test;
 
 class ControllerSessionTest {
-    private static final SessionSettings NODE = settings(250, 2_000);
+    private static final RegistrationSettings NODE = settings(250, 2_000);
 
     private final VirtualTime time = new VirtualTime();
     private final VirtualTime.PausableLane lane = time.pausableLane();
@@ -39,8 +39,8 @@ class ControllerSessionTest {
     private final LoadMonitor load = new LoadMonitor(lane, () -> runnablePerCpu, 2_000);
     private ControllerSession session = session(NODE);
 
-    private static SessionSettings settings(int heartbeatMs, int sessionTimeoutMs) {
-        return new SessionSettings(
+    private static RegistrationSettings settings(int heartbeatMs, int sessionTimeoutMs) {
+        return new RegistrationSettings(
                 1,
                 "cluster",
                 new Uuid(0, 11),
@@ -55,7 +55,7 @@ class ControllerSessionTest {
                 sessionTimeoutMs);
     }
 
-    private ControllerSession session(SessionSettings node) {
+    private ControllerSession session(RegistrationSettings node) {
         ControllerSession.Events events = new ControllerSession.Events() {
             @Override
             public void onRegistered(long nodeEpoch) {

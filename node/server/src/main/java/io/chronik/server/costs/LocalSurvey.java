@@ -6,7 +6,7 @@ import io.chronik.log.read.NotLoaded;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.protocol.cost.Loss;
+import io.chronik.protocol.cost.SettingLoss;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deleter;
@@ -108,7 +108,7 @@ final class LocalSurvey {
         PartitionView view = replica.view();
         // A table also has the rows whose records the topic has deleted.
         boolean isOfTable =
-                question instanceof Question.Lost lost && lost.loss().kind() == Loss.Kind.TABLE_ROWS;
+                question instanceof Question.Lost lost && lost.loss().kind() == SettingLoss.Kind.TABLE_ROWS;
         long start = isOfTable ? 0 : view.startOffset();
         long end = Math.max(
                 start, view.servesLatest() ? view.highWatermark() : view.log().endOffset());
@@ -133,7 +133,7 @@ final class LocalSurvey {
                 : replica.view().log().endOffset();
     }
 
-    private CompletableFuture<Long> firstKept(Loss loss, ReadOnlyReplica replica, long end) {
+    private CompletableFuture<Long> firstKept(SettingLoss loss, ReadOnlyReplica replica, long end) {
         if (System.nanoTime() - deadlineNanos >= 0) return CompletableFuture.failedFuture(new TimeoutException());
         PartitionView view = replica.view();
         try {

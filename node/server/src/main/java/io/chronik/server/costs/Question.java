@@ -1,6 +1,6 @@
 package io.chronik.server.costs;
 
-import io.chronik.protocol.cost.Loss;
+import io.chronik.protocol.cost.SettingLoss;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigResource;
@@ -9,7 +9,7 @@ import org.apache.kafka.common.config.ConfigResource;
 sealed interface Question {
     List<String> topics();
 
-    record Lost(List<String> topics, Loss loss) implements Question {}
+    record Lost(List<String> topics, SettingLoss loss) implements Question {}
 
     record Repartitioned(List<String> topics) implements Question {}
 

@@ -9,7 +9,7 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.partitions.holds.Holds;
 import io.chronik.protocol.cost.Cost;
-import io.chronik.protocol.cost.Loss;
+import io.chronik.protocol.cost.SettingLoss;
 import io.chronik.protocol.cost.Proposal;
 import io.chronik.server.feature.CostSource.Proposed;
 import java.util.ArrayList;
@@ -94,8 +94,8 @@ record Questions(Proposed change, IntFunction<Optional<Map<String, String>>> def
             Map<String, String> after = new TreeMap<>(topic.configs());
             after.putAll(settings.set());
             settings.reset().forEach(after::remove);
-            for (Loss loss : largest(
-                    topic.partitions(), node -> Loss.between(settings(topic.configs(), node), settings(after, node))))
+            for (SettingLoss loss : largest(
+                    topic.partitions(), node -> SettingLoss.between(settings(topic.configs(), node), settings(after, node))))
                 costs.add(loss.cost(topic.name(), Cost.UNCOUNTED, Cost.UNCOUNTED));
         }
         return costs;
@@ -120,23 +120,23 @@ record Questions(Proposed change, IntFunction<Optional<Map<String, String>>> def
     }
 
     /// Each replica applies the settings of its own node. Of the losses of one kind, the largest counts.
-    private Collection<Loss> largest(List<PartitionImage> partitions, Function<Node, List<Loss>> lossesAt) {
-        Map<List<Object>, Loss> largest = new LinkedHashMap<>();
+    private Collection<SettingLoss> largest(List<PartitionImage> partitions, Function<Node, List<SettingLoss>> lossesAt) {
+        Map<List<Object>, SettingLoss> largest = new LinkedHashMap<>();
         for (Node node : nodesOf(partitions))
-            for (Loss loss : lossesAt.apply(node))
+            for (SettingLoss loss : lossesAt.apply(node))
                 largest.merge(
                         List.of(loss.kind(), loss.setting()),
                         loss,
-                        BinaryOperator.minBy(Comparator.comparingLong(Loss::limit)));
+                        BinaryOperator.minBy(Comparator.comparingLong(SettingLoss::limit)));
         return largest.values();
     }
 
     private List<Question> lost(Collection<String> topics) {
-        Map<Loss, List<String>> losses = new LinkedHashMap<>();
+        Map<SettingLoss, List<String>> losses = new LinkedHashMap<>();
         for (String topic : topics)
-            for (Loss loss : largest(
+            for (SettingLoss loss : largest(
                     partitionsOf(topic),
-                    node -> Loss.between(
+                    node -> SettingLoss.between(
                             settings(change.before(), topic, node), settings(change.after(), topic, node))))
                 losses.computeIfAbsent(loss, _ -> new ArrayList<>()).add(topic);
         List<Question> questions = new ArrayList<>();
@@ -158,7 +158,7 @@ record Questions(Proposed change, IntFunction<Optional<Map<String, String>>> def
                     topics.stream()
                             .filter(concerns)
                             .filter(topic -> nodesOf(partitionsOf(topic)).stream()
-                                    .anyMatch(node -> Loss.isPossible(settings(change.after(), topic, node))))
+                                    .anyMatch(node -> SettingLoss.isPossible(settings(change.after(), topic, node))))
                             .toList(),
                     source,
                     resource.type(),

@@ -63,7 +63,7 @@ record DiskService(ClusterContext cluster, NodeDisk disk) implements ExtensionSe
         if (asked.isEmpty() && request.node().isPresent())
             throw new BrokerIdNotRegisteredException(
                     "The cluster has no node " + request.node().get() + ". `chronik node list` shows its nodes.");
-        VisibleNames names = new VisibleNames(
+        DiskReportFilter names = new DiskReportFilter(
                 topic -> image.topic(topic).isPresent(),
                 topic -> permissions.isAllowed(
                         Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE).on(topic)));

@@ -17,7 +17,7 @@ import io.chronik.quorum.controller.ForwardingMetadata;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.quorum.election.LogEndReporter;
 import io.chronik.quorum.membership.ControllerSession;
-import io.chronik.quorum.membership.SessionSettings;
+import io.chronik.quorum.membership.RegistrationSettings;
 import io.chronik.replication.ReadOnlyReplica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -53,7 +53,7 @@ public final class ClusterMember {
 
     /// Sends nothing until [#register].
     public ClusterMember(
-            SessionSettings settings, Quorum quorum, Environment environment, ControllerSession.Events events) {
+            RegistrationSettings settings, Quorum quorum, Environment environment, ControllerSession.Events events) {
         this.nodeId = settings.nodeId();
         this.sessionMs = settings.sessionTimeoutMs();
         this.quorum = quorum;

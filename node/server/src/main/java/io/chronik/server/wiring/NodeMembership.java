@@ -6,7 +6,7 @@ import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.net.listener.SocketServer;
 import io.chronik.partitions.handover.Fitness;
 import io.chronik.quorum.membership.ControllerSession;
-import io.chronik.quorum.membership.SessionSettings;
+import io.chronik.quorum.membership.RegistrationSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,11 +67,11 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
         resources.metrics().handOver().watch(fitness.check()::condition, this::handedOver);
     }
 
-    private static SessionSettings sessionSettings(NodeResources resources, MetadataQuorum quorum) {
+    private static RegistrationSettings sessionSettings(NodeResources resources, MetadataQuorum quorum) {
         NodeConfig config = resources.config();
         Map<String, Integer> ports = new HashMap<>(resources.node().ports());
         ports.put(config.listeners().internal().name(), resources.peers().port());
-        return new SessionSettings(
+        return new RegistrationSettings(
                 config.nodeId(),
                 quorum.identity().internalClusterId(),
                 quorum.identity().directoryId(),

@@ -93,7 +93,7 @@ class DiskUseTest {
             assertThatThrownBy(() -> space.require(Writer.BACKGROUND, work, bytes))
                     .isInstanceOf(DiskFull.class);
 
-        Disk seen = new VisibleNames(Set.of("a", "b")::contains, name -> name.equals("a") || name.startsWith("b-"))
+        Disk seen = new DiskReportFilter(Set.of("a", "b")::contains, name -> name.equals("a") || name.startsWith("b-"))
                 .of(disk());
 
         assertThat(seen.waiting())

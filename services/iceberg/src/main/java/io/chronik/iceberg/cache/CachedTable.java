@@ -1,7 +1,7 @@
 package io.chronik.iceberg.cache;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.StoreCall;
@@ -63,13 +63,13 @@ public final class CachedTable {
     /// Follows the table's current version. Blocks, and can throw a `Failure` or a `TableStopped`.
     ///
     /// @param logs asks the leaders
-    public void refresh(SourceTopic topic, String table, Supplier<Collection<LeaderLog>> logs, LongSupplier limitBytes)
+    public void refresh(ScannedTopic topic, String table, Supplier<Collection<LeaderLog>> logs, LongSupplier limitBytes)
             throws IOException {
         long evictionsBefore = evictions.get();
         long maxBytes = limitBytes.getAsLong();
         Optional<TableVersion> head =
                 maxBytes > 0 ? node.catalog().head(table).flatMap(Head::version) : Optional.empty();
-        List<OffsetRange> ranges = head.map(
+        List<PartitionRange> ranges = head.map(
                         version -> CachedVersion.exactRanges(version.state(), node.originOf(topic.id()), logs.get()))
                 .orElse(List.of());
         if (ranges.isEmpty()) {
@@ -90,14 +90,14 @@ public final class CachedTable {
             if (evictions.get() != evictionsBefore) return;
             files.put(file.getKey(), load(keys, file.getKey(), file.getValue()));
         }
-        List<OffsetRange> inexact = files.values().stream()
+        List<PartitionRange> inexact = files.values().stream()
                 .flatMap(file -> file.rows().inexact().stream())
                 .toList();
         List<CachedVersion.LocalFile> oldestFirst = files.values().stream()
                 .sorted(Comparator.comparingLong(
                         file -> file.rows().spans().getFirst().range().start()))
                 .toList();
-        cached = new CachedVersion(job.version().state(), OffsetRange.without(listed.ranges(), inexact), oldestFirst);
+        cached = new CachedVersion(job.version().state(), PartitionRange.without(listed.ranges(), inexact), oldestFirst);
         lastJob = job;
     }
 

@@ -1,6 +1,6 @@
 package io.chronik.iceberg.cache;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.state.LogOrigin;
@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
 /// The files of one version of a table on this node's disk. Pure.
 ///
 /// @param ranges in these, the files have all rows of the version, and none of them is inexact
-record CachedVersion(TableState state, List<OffsetRange> ranges, List<LocalFile> files) {
+record CachedVersion(TableState state, List<PartitionRange> ranges, List<LocalFile> files) {
     record LocalFile(VerifiedFile file, ChildCall.FileInspected rows) {}
 
     /// What a table in this state has exactly as the logs do, without empty ranges.
-    static List<OffsetRange> exactRanges(TableState state, LogOrigin origin, Collection<LeaderLog> logs) {
+    static List<PartitionRange> exactRanges(TableState state, LogOrigin origin, Collection<LeaderLog> logs) {
         Columns columns = state.decoding().columns();
         boolean isUsable = state.format() <= TableState.FORMAT
                 && state.reads(origin)
@@ -46,12 +46,12 @@ record CachedVersion(TableState state, List<OffsetRange> ranges, List<LocalFile>
     }
 
     /// The parts of `wanted` that the files have exactly as the logs do.
-    IcebergFiles select(List<OffsetRange> wanted, LogOrigin origin, Collection<LeaderLog> logs) {
-        List<OffsetRange> valid = common(common(ranges, exactRanges(state, origin, logs)), wanted);
-        Map<Integer, List<OffsetRange>> byPartition =
-                valid.stream().collect(Collectors.groupingBy(OffsetRange::partition));
-        Map<OffsetRange, Double> records =
-                new TreeMap<>(Comparator.comparingInt(OffsetRange::partition).thenComparingLong(OffsetRange::start));
+    IcebergFiles select(List<PartitionRange> wanted, LogOrigin origin, Collection<LeaderLog> logs) {
+        List<PartitionRange> valid = common(common(ranges, exactRanges(state, origin, logs)), wanted);
+        Map<Integer, List<PartitionRange>> byPartition =
+                valid.stream().collect(Collectors.groupingBy(PartitionRange::partition));
+        Map<PartitionRange, Double> records =
+                new TreeMap<>(Comparator.comparingInt(PartitionRange::partition).thenComparingLong(PartitionRange::start));
         List<IcebergFiles.CachedFile> needed = new ArrayList<>();
         Set<IcebergUse.WriterSchema> schemas = new HashSet<>();
         for (LocalFile local : files) {
@@ -59,7 +59,7 @@ record CachedVersion(TableState state, List<OffsetRange> ranges, List<LocalFile>
             long validOffsets = 0;
             for (IcebergFiles.CoveredRange span : local.rows().spans()) {
                 allOffsets += length(span.range());
-                for (OffsetRange range : byPartition.getOrDefault(span.range().partition(), List.of())) {
+                for (PartitionRange range : byPartition.getOrDefault(span.range().partition(), List.of())) {
                     long shared = length(span.range().from(range.start()).before(range.end()));
                     validOffsets += shared;
                     records.merge(
@@ -107,11 +107,11 @@ record CachedVersion(TableState state, List<OffsetRange> ranges, List<LocalFile>
                 .toList();
     }
 
-    private static List<OffsetRange> common(List<OffsetRange> some, List<OffsetRange> others) {
-        return OffsetRange.without(some, OffsetRange.without(some, others));
+    private static List<PartitionRange> common(List<PartitionRange> some, List<PartitionRange> others) {
+        return PartitionRange.without(some, PartitionRange.without(some, others));
     }
 
-    private static long length(OffsetRange range) {
+    private static long length(PartitionRange range) {
         return range.end() - range.start();
     }
 }

@@ -1,9 +1,9 @@
 package io.chronik.iceberg.call;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ClusterAccess;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.TableVersion;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.sql.copies.query.IcebergFiles;
@@ -32,7 +32,7 @@ public sealed interface ChildCall {
 
     record FileWritten(Written written) implements Reply {}
 
-    record Surveyed(Decoding decoding) implements Reply {}
+    record Surveyed(RowDecoding decoding) implements Reply {}
 
     record LastFound(boolean isThere) implements Reply {}
 
@@ -40,12 +40,12 @@ public sealed interface ChildCall {
 
     /// @param sizesBytes of the files, by their keys
     /// @param ranges no other file has rows in them
-    record FilesListed(Map<String, Long> sizesBytes, List<OffsetRange> ranges) implements Reply {}
+    record FilesListed(Map<String, Long> sizesBytes, List<PartitionRange> ranges) implements Reply {}
 
     /// @param spans for each partition, from its first row to its last
     /// @param inexact they include all rows that a query could read differently from the log
     record FileInspected(
-            List<IcebergFiles.CoveredRange> spans, List<OffsetRange> inexact, Set<IcebergUse.WriterSchema> schemas)
+            List<IcebergFiles.CoveredRange> spans, List<PartitionRange> inexact, Set<IcebergUse.WriterSchema> schemas)
             implements Reply {}
 
     record Failed(String reason, boolean stopsTable) implements Reply {}

@@ -1,8 +1,8 @@
 package io.chronik.iceberg.call;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableKeys;
@@ -20,16 +20,16 @@ public sealed interface Job {
     /// Finds the columns that the records need, and whether the table must be converted for them.
     ///
     /// @param isSample whether the first records are enough
-    record Survey(Write write, Decoding decoding, boolean isSample) implements Job {}
+    record Survey(Write write, RowDecoding decoding, boolean isSample) implements Job {}
 
     /// Chooses the newest data files of a version that have rows in `ranges`, up to `maxBytes`.
     ///
     /// @param ranges at most one for each partition
-    record ListFiles(TableKeys keys, SourceTopic topic, TableVersion version, List<OffsetRange> ranges, long maxBytes)
+    record ListFiles(TableKeys keys, ScannedTopic topic, TableVersion version, List<PartitionRange> ranges, long maxBytes)
             implements Job {}
 
     /// Finds whether the log has the last record of a position, within `range`.
-    record FindLast(TableKeys keys, SourceTopic topic, OffsetRange range, Position position) implements Job {}
+    record FindLast(TableKeys keys, ScannedTopic topic, PartitionRange range, Position position) implements Job {}
 
     /// Finds which records a data file on the node's disk has.
     record InspectFile(TableKeys keys, String path) implements Job {}
@@ -63,7 +63,7 @@ public sealed interface Job {
 
     /// @param start where the files begin, which is before the table's progress if it reads records again
     /// @param mayConvert whether the first step of a new conversion is part of the same commit
-    record Append(List<PartitionFile> files, Progress start, Progress progress, Decoding decoding, boolean mayConvert)
+    record Append(List<PartitionFile> files, Progress start, Progress progress, RowDecoding decoding, boolean mayConvert)
             implements Action {}
 
     /// Does one step of a conversion, and completes it after the last.

@@ -1,7 +1,7 @@
 package io.chronik.iceberg.call;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.PartitionTerm;
 import io.chronik.iceberg.state.Position;
@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param options empty before metadata version 9, because an earlier release would reject them
 public record Write(
         TableKeys keys,
-        SourceTopic topic,
+        ScannedTopic topic,
         List<Part> parts,
         Columns columns,
         boolean needsKeys,
@@ -23,7 +23,7 @@ public record Write(
     public record Options(boolean keepsRaw, List<PartitionTerm> partitioning) {}
 
     /// @param last a record that the log must still have, unless it `isCompacted`
-    public record Part(OffsetRange range, Optional<Position.Fingerprint> last, boolean isCompacted) {}
+    public record Part(PartitionRange range, Optional<Position.Fingerprint> last, boolean isCompacted) {}
 
     public Write with(List<Part> others) {
         return new Write(keys, topic, others, columns, needsKeys, options);

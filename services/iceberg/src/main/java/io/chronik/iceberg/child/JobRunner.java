@@ -1,17 +1,17 @@
 package io.chronik.iceberg.child;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.StoreCall;
 import io.chronik.iceberg.call.Write;
-import io.chronik.iceberg.files.ColumnSurvey;
+import io.chronik.iceberg.files.NeededColumns;
 import io.chronik.iceberg.files.FileWriter;
-import io.chronik.iceberg.files.Inspection;
+import io.chronik.iceberg.files.RowInspection;
 import io.chronik.iceberg.files.Workspace;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.table.FileListing;
@@ -32,19 +32,19 @@ public record JobRunner(Path directory, TopicSource source, QueryLimits limits, 
         return switch (job) {
             case Job.WriteFile(Write write) ->
                 in(write.keys(), workspace -> new ChildCall.FileWritten(new FileWriter(workspace).write(write)));
-            case Job.Survey(Write write, Decoding decoding, boolean isSample) ->
+            case Job.Survey(Write write, RowDecoding decoding, boolean isSample) ->
                 in(
                         write.keys(),
                         workspace ->
-                                new ChildCall.Surveyed(new ColumnSurvey(workspace, write, decoding, isSample).run()));
+                                new ChildCall.Surveyed(new NeededColumns(workspace, write, decoding, isSample).run()));
             case Job.ListFiles list -> in(list.keys(), workspace -> new FileListing(list, workspace).run());
-            case Job.FindLast(TableKeys keys, SourceTopic topic, OffsetRange range, Position position) ->
+            case Job.FindLast(TableKeys keys, ScannedTopic topic, PartitionRange range, Position position) ->
                 in(
                         keys,
                         workspace ->
-                                new ChildCall.LastFound(new Inspection(workspace).hasLast(topic, range, position)));
+                                new ChildCall.LastFound(new RowInspection(workspace).hasLast(topic, range, position)));
             case Job.InspectFile(TableKeys keys, String path) ->
-                in(keys, workspace -> new Inspection(workspace).ofFile(Path.of(path)));
+                in(keys, workspace -> new RowInspection(workspace).ofFile(Path.of(path)));
             case Job.OnTable table ->
                 in(
                         table.keys(),

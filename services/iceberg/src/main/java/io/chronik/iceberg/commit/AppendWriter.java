@@ -2,8 +2,8 @@ package io.chronik.iceberg.commit;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.PartitionFile;
@@ -12,8 +12,8 @@ import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Partitioning;
 import io.chronik.iceberg.columns.StoredKeys;
-import io.chronik.iceberg.state.Conversion;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.TableConversion;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableKeys;
@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 record AppendWriter(
         CommitContext node,
         TableKeys keys,
-        SourceTopic topic,
+        ScannedTopic topic,
         TableSettings settings,
         TableState state,
         Map<Integer, LeaderLog> logs) {
@@ -45,7 +45,7 @@ record AppendWriter(
             List<PartitionFile> files,
             Progress start,
             Progress progress,
-            Decoding decoding,
+            RowDecoding decoding,
             Optional<String> problem) {}
 
     Result run() {
@@ -61,7 +61,7 @@ record AppendWriter(
         if (known().holdsCommits()) return emptyResult(start, known());
         if (parts.isEmpty()) return emptyResult(start, withLateKeys());
 
-        Decoding assumed = known().columns().stored().isEmpty() ? survey(parts, true) : known();
+        RowDecoding assumed = known().columns().stored().isEmpty() ? survey(parts, true) : known();
         if (assumed.holdsCommits()) return emptyResult(start, assumed);
         List<Written> written = node.write(write(parts, assumed));
         Map<Integer, Position> diverged = written.stream()
@@ -78,7 +78,7 @@ record AppendWriter(
                 .flatMap(each -> each.parts().stream())
                 .map(part -> new Write.Part(part.range(), Optional.empty(), part.isCompacted()))
                 .toList();
-        Decoding needed = survey(read, false);
+        RowDecoding needed = survey(read, false);
         if (needed.holdsCommits()) return emptyResult(start, needed);
         if (!needed.columns().equals(assumed.columns()) || !usesKnownSchemas(written, needed))
             written = node.write(write(read, needed));
@@ -86,23 +86,23 @@ record AppendWriter(
         return resultOf(written, start, needed, problem);
     }
 
-    private Decoding known() {
+    private RowDecoding known() {
         if (!node.allowsFormat2()) return state.decoding();
-        Decoding upgraded = state.upgradedDecoding();
+        RowDecoding upgraded = state.upgradedDecoding();
         return state.reads(node.originOf(topic.id()))
                 ? upgraded
                 : upgraded.afterRestore(state.source().isLatest());
     }
 
     /// Begins the conversion of keys whose schema has arrived, although there is no record to commit.
-    private Decoding withLateKeys() {
-        Decoding known = known();
+    private RowDecoding withLateKeys() {
+        RowDecoding known = known();
         StoredKeys stored = StoredKeys.of(known.columns());
         if (stored.raw().stream().allMatch(form -> form.id().isEmpty())) return known;
         try {
-            Decoding needed = survey(List.of(), true);
+            RowDecoding needed = survey(List.of(), true);
             return needed.conversion()
-                            .flatMap(Conversion::target)
+                            .flatMap(TableConversion::target)
                             .filter(target -> stored.areDecodedIn(StoredKeys.of(target.columns())))
                             .isPresent()
                     ? needed
@@ -114,15 +114,15 @@ record AppendWriter(
     }
 
     /// Whether the leaders have read the records by the same schema versions as the table's other rows.
-    private static boolean usesKnownSchemas(List<Written> written, Decoding decoding) {
+    private static boolean usesKnownSchemas(List<Written> written, RowDecoding decoding) {
         return written.stream().allMatch(each -> decoding.bases().containsAll(each.bases()));
     }
 
-    private static Result emptyResult(Progress progress, Decoding decoding) {
+    private static Result emptyResult(Progress progress, RowDecoding decoding) {
         return new Result(List.of(), progress, progress, decoding, Optional.empty());
     }
 
-    private Result resultOf(List<Written> written, Progress start, Decoding decoding, Optional<String> problem) {
+    private Result resultOf(List<Written> written, Progress start, RowDecoding decoding, Optional<String> problem) {
         Map<Integer, Position> advanced = new HashMap<>();
         written.stream().flatMap(each -> each.parts().stream()).forEach(part -> {
             LeaderLog log = log(part.range().partition());
@@ -148,7 +148,7 @@ record AppendWriter(
             Position position = progress.of(log);
             if (position.lagIn(log) > 0)
                 parts.add(new Write.Part(
-                        new OffsetRange(log.partition(), position.endOffset(), log.stableOffset()),
+                        new PartitionRange(log.partition(), position.endOffset(), log.stableOffset()),
                         position.lastIn(log),
                         log.cleanEndOffset() >= 0));
         }
@@ -157,12 +157,12 @@ record AppendWriter(
         return parts;
     }
 
-    private Decoding survey(List<Write.Part> parts, boolean isSample) {
+    private RowDecoding survey(List<Write.Part> parts, boolean isSample) {
         Job job = new Job.Survey(write(parts, known()), known(), isSample);
         return ((ChildCall.Surveyed) node.run(job)).decoding();
     }
 
-    private Write write(List<Write.Part> parts, Decoding decoding) {
+    private Write write(List<Write.Part> parts, RowDecoding decoding) {
         Columns columns = decoding.columns();
         if (!settings.partitionBy().isEmpty() && !node.allowsFormat2())
             throw new TableStopped(TableSettings.PARTITION_BY

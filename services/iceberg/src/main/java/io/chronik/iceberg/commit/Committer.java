@@ -1,10 +1,10 @@
 package io.chronik.iceberg.commit;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.Head;
 import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.Progress;
@@ -53,7 +53,7 @@ public final class Committer {
     }
 
     /// @param logs asks the leaders. That must follow reading the table, or a log could seem to be behind it.
-    public RoundOutcome round(SourceTopic topic, TableSettings settings, Supplier<Map<Integer, LeaderLog>> logs) {
+    public RoundOutcome round(ScannedTopic topic, TableSettings settings, Supplier<Map<Integer, LeaderLog>> logs) {
         return inSession(settings.table(), sourceOf(topic, settings), table -> {
             TableVersion before = table.open(settings);
             version = before;
@@ -64,7 +64,7 @@ public final class Committer {
         });
     }
 
-    private TableState.Source sourceOf(SourceTopic topic, TableSettings settings) {
+    private TableState.Source sourceOf(ScannedTopic topic, TableSettings settings) {
         if (topic.isInternal()) throw new TableStopped("an internal topic cannot be a table");
         if (!Topic.isValid(settings.table()))
             throw new TableStopped(
@@ -76,7 +76,7 @@ public final class Committer {
                 TableKeys.location(node.catalog().store().url(), settings.table()));
     }
 
-    private void requireSameLog(TableState state, SourceTopic topic, Supplier<Map<Integer, LeaderLog>> logs) {
+    private void requireSameLog(TableState state, ScannedTopic topic, Supplier<Map<Integer, LeaderLog>> logs) {
         if (!state.topicId().equals(topic.id())
                 && !state.isOfTopic(topic.id(), logs.get().values()))
             throw TableStopped.resumable(
@@ -94,9 +94,9 @@ public final class Committer {
     }
 
     /// Whether the log has the last record that the table has read at this position. It changes nothing.
-    public boolean hasLast(String table, SourceTopic topic, LeaderLog log, Position position) {
+    public boolean hasLast(String table, ScannedTopic topic, LeaderLog log, Position position) {
         var keys = new TableKeys(node.catalog().store().url(), table, "");
-        var range = new OffsetRange(log.partition(), log.startOffset(), log.stableOffset());
+        var range = new PartitionRange(log.partition(), log.startOffset(), log.stableOffset());
         return ((ChildCall.LastFound) node.run(new Job.FindLast(keys, topic, range, position))).isThere();
     }
 
@@ -185,7 +185,7 @@ public final class Committer {
             this.logs = logs;
         }
 
-        RoundOutcome run(SourceTopic topic) {
+        RoundOutcome run(ScannedTopic topic) {
             Optional<String> missingLeader = findMissingLeader(topic);
             if (missingLeader.isPresent() && !before.state().progress().hasBegun())
                 return new RoundOutcome.Incomplete(missingLeader.get());
@@ -206,7 +206,7 @@ public final class Committer {
             return before.equals(version) ? new RoundOutcome.Unchanged() : new RoundOutcome.Maintained();
         }
 
-        private Optional<String> findMissingLeader(SourceTopic topic) {
+        private Optional<String> findMissingLeader(ScannedTopic topic) {
             return topic.partitions().stream()
                     .filter(partition -> !logs.containsKey(partition))
                     .findFirst()
@@ -226,7 +226,7 @@ public final class Committer {
         }
 
         /// Returns whether there was a conversion.
-        private boolean convert(Decoding decoding) {
+        private boolean convert(RowDecoding decoding) {
             if (decoding.conversion().isEmpty()) return false;
             version = table.apply(settings, new Job.Convert());
             return true;

@@ -1,6 +1,6 @@
 package io.chronik.iceberg.files;
 
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.scan.TopicSchemas;
 import java.util.Optional;
@@ -18,7 +18,7 @@ interface Batches {
         boolean next();
 
         /// Has the key and the value.
-        RecordCursor record();
+        CommittedRecords record();
 
         int partition();
 

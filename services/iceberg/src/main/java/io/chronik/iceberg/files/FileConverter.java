@@ -8,7 +8,7 @@ import io.chronik.iceberg.columns.NumberColumns;
 import io.chronik.iceberg.columns.PartitionTerm;
 import io.chronik.iceberg.columns.StoredKeys;
 import io.chronik.iceberg.columns.TypeChanges;
-import io.chronik.iceberg.state.Conversion;
+import io.chronik.iceberg.state.TableConversion;
 import io.chronik.iceberg.state.TableState;
 import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.scan.TopicSchemas;
@@ -29,11 +29,11 @@ public final class FileConverter {
     private final Workspace workspace;
     private final boolean isLatest;
     private final Columns from;
-    private final Conversion.Target target;
+    private final TableConversion.Target target;
     private final TopicSchemas schemas;
     private final SchemaChanges changes;
 
-    public FileConverter(Workspace workspace, TableState table, Conversion.Target target) {
+    public FileConverter(Workspace workspace, TableState table, TableConversion.Target target) {
         this.workspace = workspace;
         isLatest = table.source().isLatest();
         from = table.decoding().columns();
@@ -100,7 +100,7 @@ public final class FileConverter {
             var rows = new RowFunction(
                     new StoredBatches(result, from, to, changes, decodesKeys(to)),
                     new RowRules(to, isLatest, false),
-                    new Findings(schemas, evolution));
+                    new DecodingFindings(schemas, evolution));
             try (Database writer = workspace.openDatabase()) {
                 return writer.write(rows, to.all(), workspace.newPath());
             }

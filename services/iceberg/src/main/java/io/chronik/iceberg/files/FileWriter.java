@@ -41,8 +41,8 @@ public record FileWriter(Workspace workspace) {
     Written write(Write write, long maxLogBytes) {
         Columns columns = write.columns();
         Write.Options options = write.options().orElse(new Write.Options(false, List.of()));
-        Findings findings =
-                new Findings(workspace.schemas(write.topic().name(), Optional.empty()), new Evolution(columns));
+        DecodingFindings findings =
+                new DecodingFindings(workspace.schemas(write.topic().name(), Optional.empty()), new Evolution(columns));
         BooleanSupplier needsColumns =
                 () -> !findings.evolution().redeclared(false).equals(columns);
         LogBatches batches;

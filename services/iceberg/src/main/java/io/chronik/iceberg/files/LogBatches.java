@@ -1,7 +1,7 @@
 package io.chronik.iceberg.files;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.base.Cap;
@@ -46,7 +46,7 @@ final class LogBatches implements Batches {
     private @Nullable String problem;
 
     /// The response for the first of `unread`. It is dropped if the file ends before it.
-    private @Nullable Future<RecordCursor> ahead;
+    private @Nullable Future<CommittedRecords> ahead;
 
     LogBatches(TopicSource source, Write write, long maxBytes, BooleanSupplier isLate) {
         this.source = source;
@@ -66,9 +66,9 @@ final class LogBatches implements Batches {
                     truncated.add(part.range().partition());
                     continue;
                 }
-                RecordCursor cursor = fetch(part.range());
+                CommittedRecords cursor = fetch(part.range());
                 ends.put(cursor.partition(), cursor.nextOffset());
-                OffsetRange rest = part.range().from(cursor.nextOffset());
+                PartitionRange rest = part.range().from(cursor.nextOffset());
                 if (!rest.isEmpty()) {
                     FETCH_BYTES.noteReached();
                     unread.add(new Write.Part(rest, Optional.empty(), part.isCompacted()));
@@ -93,8 +93,8 @@ final class LogBatches implements Batches {
         maxBytes = decodedBytes.get() + maxFileBytes;
     }
 
-    private RecordCursor fetch(OffsetRange range) {
-        Future<RecordCursor> response = ahead;
+    private CommittedRecords fetch(PartitionRange range) {
+        Future<CommittedRecords> response = ahead;
         ahead = null;
         return response == null ? source.read(write.topic(), range, FETCH_BYTES.value()) : reads.await(response);
     }
@@ -109,12 +109,12 @@ final class LogBatches implements Batches {
     private boolean hasLast(Write.Part part) {
         if (part.last().isEmpty()) return true;
         long offset = part.last().get().offset();
-        RecordCursor cursor =
-                source.read(write.topic(), new OffsetRange(part.range().partition(), offset, offset + 1), 1);
+        CommittedRecords cursor =
+                source.read(write.topic(), new PartitionRange(part.range().partition(), offset, offset + 1), 1);
         return cursor.next() ? fingerprintOf(cursor).equals(part.last().get()) : part.isCompacted();
     }
 
-    static Position.Fingerprint fingerprintOf(RecordCursor record) {
+    static Position.Fingerprint fingerprintOf(CommittedRecords record) {
         LastRecord found = new LastRecord();
         found.set(record);
         return found.fingerprint();
@@ -158,7 +158,7 @@ final class LogBatches implements Batches {
         private int valueStart;
         private int valueLength;
 
-        void set(RecordCursor record) {
+        void set(CommittedRecords record) {
             array = record.array();
             offset = record.offset();
             timestampMs = record.timestampMs();
@@ -177,11 +177,11 @@ final class LogBatches implements Batches {
     }
 
     private final class Fetched implements Batch {
-        private final RecordCursor cursor;
+        private final CommittedRecords cursor;
         private final LastRecord last = new LastRecord();
         private long bytes;
 
-        Fetched(RecordCursor cursor) {
+        Fetched(CommittedRecords cursor) {
             this.cursor = cursor;
         }
 
@@ -202,7 +202,7 @@ final class LogBatches implements Batches {
         }
 
         @Override
-        public RecordCursor record() {
+        public CommittedRecords record() {
             return cursor;
         }
 

@@ -2,8 +2,8 @@ package io.chronik.iceberg.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.base.Cap;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Field;
@@ -16,7 +16,7 @@ import io.chronik.sql.table.json.JsonScanner;
 import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.scan.ColumnWriter;
 import io.chronik.sql.table.scan.KeyForm;
-import io.chronik.sql.table.scan.RecordJson;
+import io.chronik.sql.table.scan.TypedValues;
 import io.chronik.sql.table.scan.RecordTexts;
 import io.chronik.sql.table.scan.ScanCounters;
 import io.chronik.sql.table.scan.TopicSchemas;
@@ -42,7 +42,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private static final Cap MAX_CHUNK_BYTES = Cap.of("iceberg.chunk.bytes", 2 << 20, 1024);
     private static final long CELL_BYTES = 16;
     private static final long MAX_VALUE_CELLS = 1_000_000;
-    private static final OffsetRange UNCOUNTED = new OffsetRange(0, 0, 0);
+    private static final PartitionRange UNCOUNTED = new PartitionRange(0, 0, 0);
 
     // Indexes of the fixed columns.
     private static final int PARTITION = 0;
@@ -67,13 +67,13 @@ final class RowDecoder implements DuckDBTableFunctionState {
     /// The JSON members that had to be converted to their column's type.
     private final BitSet converted = new BitSet();
 
-    private final Findings findings;
+    private final DecodingFindings findings;
     private final List<ScanColumn> columns;
     private final ColumnWriter[] writers;
     private final long fieldCount;
     private final NestedConverter nested = new NestedConverter(MAX_VALUE_CELLS, true);
-    private final RecordJson json;
-    private final RecordJson declared;
+    private final TypedValues json;
+    private final TypedValues declared;
     private final Set<ValueSchema> schemas = new HashSet<>();
     private final StringBuilder error = new StringBuilder();
     private ValueSchema lastSchema = ValueSchema.NONE;
@@ -83,7 +83,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private byte[] formatText = {};
     private Batches.@Nullable Batch batch;
 
-    RowDecoder(Batches batches, RowRules rules, Findings findings) {
+    RowDecoder(Batches batches, RowRules rules, DecodingFindings findings) {
         Columns table = rules.columns();
         this.rules = rules;
         firstTyped = table.fixed().size();
@@ -94,8 +94,8 @@ final class RowDecoder implements DuckDBTableFunctionState {
         this.findings = findings;
         List<String> names = ScanColumn.fieldNames(columns.subList(firstTyped, columns.size()));
         members = new MemberPositions(names, List.of(), _ -> true);
-        json = new RecordJson(findings.schemas(), members);
-        declared = new RecordJson(findings.schemas(), new MemberPositions(List.of()));
+        json = new TypedValues(findings.schemas(), members);
+        declared = new TypedValues(findings.schemas(), new MemberPositions(List.of()));
         writers = columns.stream()
                 .map(column ->
                         new ColumnWriter(column, names.indexOf(column.member().name()), nested))
@@ -153,7 +153,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
 
     /// Returns about the size of the row.
     private long write(int row, Batches.Batch from) {
-        RecordCursor record = from.record();
+        CommittedRecords record = from.record();
         error.setLength(0);
         long cellsBefore = nested.convertedCells();
         writers[PARTITION].setLong(row, from.partition());
@@ -179,7 +179,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     }
 
     private long writeValue(int row, Batches.Batch from) {
-        RecordCursor record = from.record();
+        CommittedRecords record = from.record();
         Batches.StoredRow stored = from.stored();
         Batches.TypedValue value = stored != null && stored.hasFormerColumns() ? null : read(record);
         boolean isTombstone =
@@ -195,7 +195,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
 
     /// Null unless the record has a value that can be decoded.
     @SuppressWarnings("ReferenceEquality") // It only saves work.
-    private Batches.@Nullable TypedValue read(RecordCursor record) {
+    private Batches.@Nullable TypedValue read(CommittedRecords record) {
         if (record.valueLength() < 0 || !json.read(record)) return null;
         if (json.schema() != formatSchema) {
             formatSchema = json.schema();
@@ -210,7 +210,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         return new Batches.TypedValue(format, json.schema(), hasFields, json.array(), json.start(), json.end());
     }
 
-    private long writeUntyped(int row, RecordCursor record, byte @Nullable [] shown) {
+    private long writeUntyped(int row, CommittedRecords record, byte @Nullable [] shown) {
         for (int i = firstTyped; i < writers.length; i++) writers[i].setNull(row);
         return writeShown(row, record, shown);
     }
@@ -250,7 +250,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         writers[NULLS].setText(row, wasChecked ? restoreCheck.nulls() : null);
     }
 
-    private long writeShown(int row, RecordCursor record, byte @Nullable [] shown) {
+    private long writeShown(int row, CommittedRecords record, byte @Nullable [] shown) {
         writeRaw(RAW, row, shown, record.array(), record.valueStart(), record.valueLength());
         return setText(VALUE, row, shown);
     }
@@ -279,7 +279,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
 
     /// Returns whether the columns have all of the value.
     private boolean writeTyped(int row, Batches.Batch from, Batches.TypedValue value) {
-        RecordCursor record = from.record();
+        CommittedRecords record = from.record();
         boolean hasFields = value.hasFields();
         boolean hasColumns = hasFields && !members.hasNew();
         boolean fits = true;
@@ -305,7 +305,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     }
 
     private void report(Batches.Batch from, Batches.TypedValue value) {
-        RecordCursor record = from.record();
+        CommittedRecords record = from.record();
         Batches.StoredRow stored = from.stored();
         Predicate<Field> isStored = column -> stored != null && !RowErrors.mayLackValue(stored.error(), column.label());
         if (record.valueLength() >= 0 && record.hasHeaders() && declared.readWithSchema(record))

@@ -25,10 +25,10 @@ final class RowFunction implements DuckDBTableFunction<Batches, Batches, RowDeco
     private final Batches batches;
     private final RowRules rules;
     private final List<ScanColumn> columns;
-    private final Findings findings;
+    private final DecodingFindings findings;
     private volatile @Nullable Failure failure;
 
-    RowFunction(Batches batches, RowRules rules, Findings findings) {
+    RowFunction(Batches batches, RowRules rules, DecodingFindings findings) {
         this.batches = batches;
         this.findings = findings;
         this.rules = rules;

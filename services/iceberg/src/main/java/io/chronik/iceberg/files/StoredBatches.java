@@ -3,8 +3,8 @@ package io.chronik.iceberg.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.record.PartitionSource;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.base.Cap;
 import io.chronik.iceberg.columns.Columns;
@@ -82,14 +82,14 @@ final class StoredBatches implements Batches {
         Header[] headers = Stream.ofNullable(idHeader)
                 .map(id -> new RecordHeader(RecordPart.KEY.header(), id))
                 .toArray(Header[]::new);
-        RecordCursor record = cursorOver(List.of(new SimpleRecord(0, key, null, headers)));
+        CommittedRecords record = cursorOver(List.of(new SimpleRecord(0, key, null, headers)));
         return record.next() ? RecordTexts.key(record, schemas) : null;
     }
 
-    private static RecordCursor cursorOver(List<SimpleRecord> records) {
+    private static CommittedRecords cursorOver(List<SimpleRecord> records) {
         MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, records.toArray(SimpleRecord[]::new));
-        return new RecordCursor(
-                "the table", new OffsetRange(0, 0, records.size()), new PartitionSource.Chunk(batch, List.of(), 0));
+        return new CommittedRecords(
+                "the table", new PartitionRange(0, 0, records.size()), new PartitionSource.Chunk(batch, List.of(), 0));
     }
 
     @Override
@@ -130,7 +130,7 @@ final class StoredBatches implements Batches {
     }
 
     private record Stored(
-            RecordCursor record,
+            CommittedRecords record,
             List<Row> rows,
             ColumnJson columns,
             ColumnJson renamed,

@@ -6,7 +6,7 @@ import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.wire.SchemaId;
 import io.chronik.sql.table.columns.ValueSchema;
-import io.chronik.sql.table.scan.RecordJson;
+import io.chronik.sql.table.scan.TypedValues;
 import io.chronik.sql.table.scan.TopicSchemas;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +21,7 @@ record ValueFormat(String text) {
     static final ValueFormat JSON = new ValueFormat("json");
     private static final ValueFormat CONNECT = new ValueFormat("connect");
 
-    static ValueFormat of(RecordJson json) {
+    static ValueFormat of(TypedValues json) {
         ValueSchema schema = json.schema();
         SchemaType type = json.schemaType();
         if (type == null) return schema.equals(ValueSchema.NONE) ? JSON : CONNECT;

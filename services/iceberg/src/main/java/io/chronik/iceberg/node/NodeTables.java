@@ -2,7 +2,7 @@ package io.chronik.iceberg.node;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.ServiceCluster;
 import io.chronik.base.Lazy;
 import io.chronik.iceberg.catalog.StoreCatalog;
@@ -75,7 +75,7 @@ public final class NodeTables implements AutoCloseable {
     public synchronized void onChanged(Collection<Uuid> topicIds) {
         ClusterImage image = cluster.metadata().image();
         for (Uuid id : topicIds) {
-            Assignment assignment = Assignment.of(image, id).orElse(null);
+            EnabledTopic assignment = EnabledTopic.of(image, id).orElse(null);
             if (assignment == null) continue;
             enabled.add(id);
             if (isClosed || assignment.nodeId() != cluster.nodeId() || tasks.containsKey(id)) continue;
@@ -86,12 +86,12 @@ public final class NodeTables implements AutoCloseable {
                     .start(() -> cluster.node().guard().run(() -> run(id, task)));
         }
         // Any table may come to this node when its disk is full.
-        enabled.removeIf(id -> Assignment.of(image, id).isEmpty());
+        enabled.removeIf(id -> EnabledTopic.of(image, id).isEmpty());
         processes.room().space().keepForTables(enabled.isEmpty() ? 0 : JobRoom.maxBytes(processes.room()));
     }
 
     private void run(Uuid id, TableTask task) {
-        for (Optional<Assignment> own = renew(id); own.isPresent(); own = renew(id)) {
+        for (Optional<EnabledTopic> own = renew(id); own.isPresent(); own = renew(id)) {
             if (!isServing.getAsBoolean() || !task.poll(own.get()))
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(
                         Math.clamp(own.get().settings().intervalMs() / 4, 10, MAX_POLL_MS)));
@@ -99,8 +99,8 @@ public final class NodeTables implements AutoCloseable {
         if (!isClosed) deleteUnusedKeys();
     }
 
-    private synchronized Optional<Assignment> renew(Uuid id) {
-        Optional<Assignment> own = Assignment.of(cluster.metadata().image(), id)
+    private synchronized Optional<EnabledTopic> renew(Uuid id) {
+        Optional<EnabledTopic> own = EnabledTopic.of(cluster.metadata().image(), id)
                 .filter(each -> each.nodeId() == cluster.nodeId() && !isClosed);
         if (own.isEmpty()) tasks.remove(id);
         return own;
@@ -159,7 +159,7 @@ public final class NodeTables implements AutoCloseable {
                 .filter(own -> own.table().equals(request.table()) && own.mode().equals(source.mode()))
                 .orElseThrow(() -> new Failure(
                         "the topic " + source.topic() + " must first enable this table, in the mode " + source.mode()));
-        SourceTopic topic = Assignment.of(cluster.metadata().image(), topicId)
+        ScannedTopic topic = EnabledTopic.of(cluster.metadata().image(), topicId)
                 .orElseThrow(() -> new Failure("the topic " + source.topic() + " has been deleted"))
                 .topic();
         Committer committer = committerOf(source);

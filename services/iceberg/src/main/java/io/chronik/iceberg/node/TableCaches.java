@@ -1,7 +1,7 @@
 package io.chronik.iceberg.node;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
@@ -95,7 +95,7 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
         Uuid id = request.topicId();
         if (assignment(id).isEmpty()) return IcebergFiles.NONE;
         List<Integer> partitions =
-                request.ranges().stream().map(OffsetRange::partition).distinct().toList();
+                request.ranges().stream().map(PartitionRange::partition).distinct().toList();
         return use(id).find(request, () -> leaders.logs(id, partitions).values());
     }
 
@@ -124,9 +124,9 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
         return refresher.table;
     }
 
-    private Optional<Assignment> assignment(Uuid id) {
+    private Optional<EnabledTopic> assignment(Uuid id) {
         ClusterImage image = cluster.metadata().image();
-        return Assignment.of(image, id)
+        return EnabledTopic.of(image, id)
                 .filter(own -> !isClosed
                         && !own.settings().mode().equals(TableSettings.LATEST)
                         && ParquetCopies.usesIceberg(image, own.topic().name()));
@@ -198,7 +198,7 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
             }
         }
 
-        private void refresh(SourceTopic topic, String name) throws InterruptedException {
+        private void refresh(ScannedTopic topic, String name) throws InterruptedException {
             turn.lockInterruptibly();
             try {
                 // It needs all leaders, or an election would evict its partition's files.

@@ -1,7 +1,7 @@
 package io.chronik.iceberg.node;
 
 import io.chronik.metadata.ClusterImage;
-import io.chronik.sql.copies.node.Leadership;
+import io.chronik.sql.copies.node.TopicLeadership;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Collection;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 
 /// What the leaders report about their logs, for comparison with a table. Thread-safe.
-record TableLogs(Leadership leadership, Supplier<ClusterImage> image) {
+record TableLogs(TopicLeadership leadership, Supplier<ClusterImage> image) {
     /// Blocks. A partition is missing if its leader does not respond.
     Map<Integer, LeaderLog> logs(Uuid topicId, Collection<Integer> partitions) {
         return leadership.logs(topicId, partitions);

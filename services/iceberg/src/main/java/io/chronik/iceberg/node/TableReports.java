@@ -4,7 +4,7 @@ import io.chronik.iceberg.columns.FollowedRenames;
 import io.chronik.iceberg.columns.Partitioning;
 import io.chronik.iceberg.message.IcebergTables;
 import io.chronik.iceberg.message.TableStatus;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.Head;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableSettings;
@@ -28,10 +28,10 @@ final class TableReports {
     /// @param reported by the nodes that have responded
     /// @param stored the catalog's heads, by table
     static List<TableStatus> all(
-            List<Assignment> enabled, Map<Integer, IcebergTables> reported, Map<String, Head> stored) {
+            List<EnabledTopic> enabled, Map<Integer, IcebergTables> reported, Map<String, Head> stored) {
         List<TableStatus> all = new ArrayList<>();
         Map<String, Head> disabled = new HashMap<>(stored);
-        for (Assignment each : enabled) {
+        for (EnabledTopic each : enabled) {
             String table = each.settings().table();
             String topic = each.topic().name();
             Optional<Head> head = Optional.ofNullable(stored.get(table))
@@ -117,7 +117,7 @@ final class TableReports {
 
     private static List<String> notes(TableVersion table, TableSettings settings) {
         List<String> notes = new ArrayList<>();
-        Decoding decoding = table.state().decoding();
+        RowDecoding decoding = table.state().decoding();
         if (table.state().progress().missedOffsets() > 0)
             notes.add(missed(table.state().progress()));
         table.state()

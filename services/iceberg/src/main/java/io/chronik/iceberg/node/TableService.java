@@ -70,8 +70,8 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
             case IcebergRequest.DescribeTables(Optional<String> name) -> describe(name, permissions);
             case IcebergRequest.PreviewDrop preview -> handleHere(preview);
             case IcebergRequest.Change change -> {
-                int nodeId = Assignment.of(cluster.metadata().image(), tables.topicIdOf(sourceOf(change)))
-                        .map(Assignment::nodeId)
+                int nodeId = EnabledTopic.of(cluster.metadata().image(), tables.topicIdOf(sourceOf(change)))
+                        .map(EnabledTopic::nodeId)
                         .filter(id -> id >= 0)
                         .orElse(cluster.nodeId());
                 IcebergTables result =
@@ -161,11 +161,11 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
                                 .orElseGet(TreeMap::new),
                         Thread::startVirtualThread)
                 .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        List<Assignment> enabled = Assignment.all(cluster.metadata().image());
+        List<EnabledTopic> enabled = EnabledTopic.all(cluster.metadata().image());
         Map<Integer, IcebergTables> reported = STATUS.sendToEach(
                         cluster,
                         enabled.stream()
-                                .map(Assignment::nodeId)
+                                .map(EnabledTopic::nodeId)
                                 .filter(id -> id >= 0)
                                 .toList(),
                         new IcebergRequest.DescribeTables(Optional.empty()),

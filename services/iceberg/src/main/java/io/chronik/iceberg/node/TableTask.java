@@ -40,12 +40,12 @@ final class TableTask {
     private final LongAdder failures = new LongAdder();
     private final AtomicBoolean isResumed = new AtomicBoolean();
     private CommitSchedule schedule = new CommitSchedule();
-    private volatile Assignment assignment;
+    private volatile EnabledTopic assignment;
     private volatile Map<Integer, LeaderLog> logs = Map.of();
     private volatile @Nullable Problem problem;
     private volatile long polledMs = steadyMs();
 
-    TableTask(Assignment assignment, CommitContext node, TableLogs leaders) {
+    TableTask(EnabledTopic assignment, CommitContext node, TableLogs leaders) {
         this.assignment = assignment;
         this.node = node;
         committer = new Committer(node);
@@ -53,7 +53,7 @@ final class TableTask {
     }
 
     /// Runs a round if one is due, and returns whether it did.
-    boolean poll(Assignment now) {
+    boolean poll(EnabledTopic now) {
         if (isResumed.getAndSet(false)
                 || !now.equals(assignment)
                 || (committer.version().isEmpty() && problem == null)) schedule = new CommitSchedule();
@@ -92,7 +92,7 @@ final class TableTask {
     }
 
     void runRoundNow() {
-        Assignment now = assignment;
+        EnabledTopic now = assignment;
         try {
             var _ = committer.round(now.topic(), now.settings(), this::askLeaders);
         } catch (Failure | TableStopped | ChildEnded _) {

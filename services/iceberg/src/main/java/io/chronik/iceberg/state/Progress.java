@@ -1,6 +1,6 @@
 package io.chronik.iceberg.state;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Collection;
 import java.util.List;
@@ -103,7 +103,7 @@ public record Progress(
     }
 
     /// The offsets for which an append table has exactly the committed records of this log. It can be empty.
-    public OffsetRange exactRangeIn(LeaderLog log) {
+    public PartitionRange exactRangeIn(LeaderLog log) {
         Position position = of(log);
         // An older state of the log, as a restore brings back, can have an earlier epoch at the origin.
         boolean isSameLog = log.cleanEndOffset() < 0
@@ -111,7 +111,7 @@ public record Progress(
                 && log.facts().leader().epochAt(position.originOffset()) >= position.originEpoch();
         // The table keeps the rows of skipped records, and of transactions that a skip has aborted.
         long skipsEnd = Position.endOf(Position.skipsIn(log, 0));
-        return new OffsetRange(log.partition(), 0, isSameLog ? position.endOffset() : 0)
+        return new PartitionRange(log.partition(), 0, isSameLog ? position.endOffset() : 0)
                 .from(Math.max(Math.max(log.startOffset(), skipsEnd), exactStart(log.partition(), position)));
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Checks that the schema ids in a table's rows still mean the same schemas. A row cannot be decoded again with another
 /// one, because it lacks the record's bytes. The rows of a schema that was deleted stay as they are.
-public record SchemaMeanings(RegistryClient registry, String topic, Decoding known) {
+public record SchemaMeanings(RegistryClient registry, String topic, RowDecoding known) {
     /// @throws TableStopped if one does not
     /// @throws Failure if the registry does not respond
     public void requireUnchanged() {

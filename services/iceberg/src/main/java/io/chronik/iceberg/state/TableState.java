@@ -14,7 +14,7 @@ import org.apache.kafka.common.Uuid;
 ///
 /// @param commit counts Chronik's snapshots, each of which has its number in its summary
 /// @param records in the data files of that snapshot
-public record TableState(int format, Source source, long commit, long records, Progress progress, Decoding decoding) {
+public record TableState(int format, Source source, long commit, long records, Progress progress, RowDecoding decoding) {
     /// Format 2 adds rows without raw values, and conversions. It needs metadata version 9.
     public static final int FORMAT = 2;
 
@@ -50,10 +50,10 @@ public record TableState(int format, Source source, long commit, long records, P
     }
 
     public static TableState empty(Source source) {
-        return new TableState(1, source, 0, 0, Progress.NONE, Decoding.NONE);
+        return new TableState(1, source, 0, 0, Progress.NONE, RowDecoding.NONE);
     }
 
-    public TableState with(Progress newProgress, Decoding newDecoding) {
+    public TableState with(Progress newProgress, RowDecoding newDecoding) {
         boolean isFormat2 = newProgress.lineage().isPresent()
                 || newProgress.rewoundMs().isPresent()
                 || newProgress.exactStarts().isPresent()
@@ -64,8 +64,8 @@ public record TableState(int format, Source source, long commit, long records, P
     }
 
     /// The decoding with the conversion that an earlier release has made necessary, if any. The result needs format 2.
-    public Decoding upgradedDecoding() {
-        if (!progress.hasBegun() && decoding.equals(Decoding.NONE)) return decoding.with(Columns.NONE_WITHOUT_RAW);
+    public RowDecoding upgradedDecoding() {
+        if (!progress.hasBegun() && decoding.equals(RowDecoding.NONE)) return decoding.with(Columns.NONE_WITHOUT_RAW);
         // It has written Debezium's deletes as rows.
         boolean mayHaveDeletes = source.isLatest() && format == 1 && records > 0;
         return (mayHaveDeletes || decoding.columns().needsRepair())

@@ -7,8 +7,8 @@ import io.chronik.iceberg.columns.PartitionTerm;
 import io.chronik.iceberg.columns.TypeChanges;
 import io.chronik.iceberg.files.FileConverter;
 import io.chronik.iceberg.files.Workspace;
-import io.chronik.iceberg.state.Conversion;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.TableConversion;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.List;
@@ -16,24 +16,24 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// Copies some more files for a table's [Conversion], and completes it if they were the last. Not thread-safe.
+/// Copies some more files for a table's [TableConversion], and completes it if they were the last. Not thread-safe.
 final class ConversionStep {
     private static final Cap MAX_FILES = Cap.of("iceberg.conversion.files", 200, 1);
 
     private final Job.OnTable job;
-    private final Draft draft;
+    private final TableDraft draft;
     private final Workspace workspace;
     private final StoreFiles files;
-    private final Decoding before;
-    private final Conversion conversion;
+    private final RowDecoding before;
+    private final TableConversion conversion;
     private final StagedFiles staged;
     /// Only the built-in catalog lets earlier snapshots get other files, and only appends are read incrementally.
     private final boolean convertsHistory;
 
-    private Conversion.Target target;
+    private TableConversion.Target target;
     private boolean holdsCommits;
 
-    ConversionStep(Job.OnTable job, Draft draft, Workspace workspace, StoreFiles files) {
+    ConversionStep(Job.OnTable job, TableDraft draft, Workspace workspace, StoreFiles files) {
         this.job = job;
         this.draft = draft;
         this.workspace = workspace;
@@ -43,16 +43,16 @@ final class ConversionStep {
         staged = new StagedFiles(job.keys(), files, conversion.index());
         convertsHistory = job.catalog().isEmpty()
                 && !job.source().isLatest()
-                && conversion.target().filter(Conversion.Target::movesValues).isEmpty();
+                && conversion.target().filter(TableConversion.Target::movesValues).isEmpty();
         holdsCommits = before.holdsCommits();
         target = conversion
                 .target()
-                .orElseGet(() -> new Conversion.Target(before.columns(), before.bases(), true, false));
+                .orElseGet(() -> new TableConversion.Target(before.columns(), before.bases(), true, false));
         retarget(target.columns());
     }
 
     /// Whether the file needs a copy. Another engine may have put old rows into a new file.
-    static boolean covers(Conversion conversion, LiveFile file) {
+    static boolean covers(TableConversion conversion, LiveFile file) {
         return conversion.target().isPresent()
                 || file.isForeign()
                 || file.data().dataSequenceNumber() <= conversion.lastSequence();
@@ -76,9 +76,9 @@ final class ConversionStep {
             convert(converter, next);
             bytes += next.data().fileSizeInBytes();
         }
-        Decoding after =
+        RowDecoding after =
                 before.with(target.columns().repaired(), target.bases()).with(Optional.empty());
-        new Cutover(job, draft, files, sources(all).toList(), staged).run(after, convertsHistory, holdsCommits);
+        new ConversionCommit(job, draft, files, sources(all).toList(), staged).run(after, convertsHistory, holdsCommits);
     }
 
     private Stream<LiveFile> sources(Collection<LiveFile> all) {
@@ -106,7 +106,7 @@ final class ConversionStep {
     }
 
     private void retarget(Columns columns) {
-        target = new Conversion.Target(
+        target = new TableConversion.Target(
                 convertsHistory ? columns : columns.withNewIdsSince(before.columns()),
                 target.bases(),
                 target.changesValues(),
@@ -115,7 +115,7 @@ final class ConversionStep {
 
     private void save(Collection<LiveFile> all) {
         ToLongFunction<LiveFile> size = file -> file.data().fileSizeInBytes();
-        var next = new Conversion(
+        var next = new TableConversion(
                 Optional.of(target).filter(_ -> holdsCommits),
                 conversion.lastSequence(),
                 Optional.of(staged.save()),

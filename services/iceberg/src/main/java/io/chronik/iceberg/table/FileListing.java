@@ -2,10 +2,10 @@ package io.chronik.iceberg.table;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
-import io.chronik.iceberg.files.Inspection;
+import io.chronik.iceberg.files.RowInspection;
 import io.chronik.iceberg.files.Workspace;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.state.TableState;
@@ -26,8 +26,8 @@ public record FileListing(Job.ListFiles job, Workspace workspace) {
 
     public ChildCall.FilesListed run() {
         TableState state = job.version().state();
-        List<OffsetRange> ranges = new ArrayList<>(job.ranges());
-        ranges.removeIf(range -> !new Inspection(workspace)
+        List<PartitionRange> ranges = new ArrayList<>(job.ranges());
+        ranges.removeIf(range -> !new RowInspection(workspace)
                 .hasLast(
                         job.topic(),
                         range,
@@ -37,7 +37,7 @@ public record FileListing(Job.ListFiles job, Workspace workspace) {
         if (!ForeignChanges.check(metadata, state.source()).equals(state))
             throw new Failure(metadata.metadataFileLocation() + " was changed or damaged");
         Predicate<LiveFile> isNeeded = file -> ranges.stream().anyMatch(file::mayHave);
-        List<LiveFile> files = new ArrayList<>(new Draft(metadata, state, job.keys(), store).liveFiles(isNeeded));
+        List<LiveFile> files = new ArrayList<>(new TableDraft(metadata, state, job.keys(), store).liveFiles(isNeeded));
         files.sort(Comparator.comparingLong(LiveFile::endOffset).reversed());
         Map<String, Long> chosen = new TreeMap<>();
         long roomBytes = job.maxBytes();
@@ -51,7 +51,7 @@ public record FileListing(Job.ListFiles job, Workspace workspace) {
                 roomBytes -= sizeBytes;
             } else {
                 ranges.replaceAll(range -> file.mayHave(range) ? range.from(file.endOffset()) : range);
-                ranges.removeIf(OffsetRange::isEmpty);
+                ranges.removeIf(PartitionRange::isEmpty);
             }
         }
         return new ChildCall.FilesListed(chosen, ranges);

@@ -23,10 +23,10 @@ final class ForeignChanges {
     /// Empty if Chronik has not written the table.
     static Optional<TableState> stateOf(TableMetadata metadata) {
         try {
-            return Optional.ofNullable(metadata.properties().get(Draft.STATE))
+            return Optional.ofNullable(metadata.properties().get(TableDraft.STATE))
                     .map(json -> RecordCodec.read(TableState.class, json.getBytes(UTF_8)));
         } catch (MalformedMessage e) {
-            throw new TableStopped("the table's property " + Draft.STATE + " cannot be read: " + e.getMessage());
+            throw new TableStopped("the table's property " + TableDraft.STATE + " cannot be read: " + e.getMessage());
         }
     }
 
@@ -34,7 +34,7 @@ final class ForeignChanges {
     static TableState check(TableMetadata metadata, TableState.Source source) {
         TableState state = stateOf(metadata)
                 .orElseThrow(() -> new TableStopped("the catalog has a table of this name without the property "
-                        + Draft.STATE + ", so it is not Chronik's; set another " + TableSettings.NAME));
+                        + TableDraft.STATE + ", so it is not Chronik's; set another " + TableSettings.NAME));
         state.requireKnownFormat();
         state.source().require(source);
         Columns columns = state.decoding().columns();
@@ -51,9 +51,9 @@ final class ForeignChanges {
             snapshot = parentOf(snapshot, metadata);
         }
         if (snapshot != null
-                && !Long.toString(state.commit()).equals(snapshot.summary().get(Draft.COMMIT)))
+                && !Long.toString(state.commit()).equals(snapshot.summary().get(TableDraft.COMMIT)))
             throw changed("rolled the table back to snapshot " + snapshot.snapshotId());
-        if (!source.isLatest() && Draft.total(metadata, SnapshotSummary.TOTAL_RECORDS_PROP) != state.records())
+        if (!source.isLatest() && TableDraft.total(metadata, SnapshotSummary.TOTAL_RECORDS_PROP) != state.records())
             throw changed("changed the number of the table's rows");
         if (metadata.lastColumnId() <= columns.lastId()) return state;
         // The id of a column that was added and dropped again must not return.
@@ -61,7 +61,7 @@ final class ForeignChanges {
     }
 
     static boolean isForeign(@Nullable Snapshot snapshot) {
-        return snapshot != null && !snapshot.summary().containsKey(Draft.COMMIT);
+        return snapshot != null && !snapshot.summary().containsKey(TableDraft.COMMIT);
     }
 
     /// Null if it is the last snapshot that Chronik has committed, and has expired.
@@ -69,10 +69,10 @@ final class ForeignChanges {
         Long id = snapshot.parentId();
         if (id == null) throw changed("replaced the table");
         Snapshot parent = metadata.snapshot(id);
-        if (parent == null && !id.toString().equals(metadata.properties().get(Draft.SNAPSHOT)))
+        if (parent == null && !id.toString().equals(metadata.properties().get(TableDraft.SNAPSHOT)))
             throw changed(
                     "expired snapshots that may have changed the table's rows (if they only compacted it, set its property "
-                            + Draft.SNAPSHOT + " to " + id + ")");
+                            + TableDraft.SNAPSHOT + " to " + id + ")");
         return parent;
     }
 

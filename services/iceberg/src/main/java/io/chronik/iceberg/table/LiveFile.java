@@ -1,6 +1,6 @@
 package io.chronik.iceberg.table;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.files.StoredFile;
 import io.chronik.iceberg.state.TableKeys;
@@ -48,7 +48,7 @@ record LiveFile(DataFile data, List<DeleteFile> deletes) {
                 .orElse(Long.MAX_VALUE);
     }
 
-    boolean mayHave(OffsetRange range) {
+    boolean mayHave(PartitionRange range) {
         return range.start() < endOffset()
                 && bound(data.lowerBounds(), Columns.PARTITION_ID).orElse(0L) <= range.partition()
                 && range.partition()

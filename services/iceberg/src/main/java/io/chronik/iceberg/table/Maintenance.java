@@ -4,8 +4,8 @@ import io.chronik.base.Cap;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.files.FileWriter;
 import io.chronik.iceberg.files.Workspace;
-import io.chronik.iceberg.state.Conversion;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.TableConversion;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.table.scan.TopicSchemas;
@@ -17,13 +17,13 @@ import java.util.TreeSet;
 import org.apache.iceberg.DataFile;
 
 /// Replaces a table's files: to merge them, or to delete rows.
-record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
+record Maintenance(TableDraft draft, Workspace workspace, TableSettings settings) {
     /// How much one step merges, or one larger group.
     private static final Cap MERGED_BYTES = Cap.of("iceberg.merge.bytes", 256 << 20, 1);
 
     /// Leaves the files that a conversion has yet to replace.
     void merge() {
-        Optional<Conversion> conversion = draft.state().decoding().conversion();
+        Optional<TableConversion> conversion = draft.state().decoding().conversion();
         List<LiveFile> old = new ArrayList<>();
         long bytes = 0;
         List<DataFile> merged = new ArrayList<>();
@@ -57,11 +57,11 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
 
     /// Purges, and also erases rows that were replaced, and the bounds that manifests keep of deleted files.
     void purge(Job.Purge purge) {
-        if (!Draft.mayDeleteFiles(draft.current()))
+        if (!TableDraft.mayDeleteFiles(draft.current()))
             throw new Failure("its property gc.enabled=false forbids deleting files; remove that, and purge again");
         // The copies of a conversion have the rows too, so it starts again.
-        Decoding decoding = draft.state().decoding();
-        draft.set(decoding.with(decoding.conversion().map(begun -> Conversion.to(begun.target()))));
+        RowDecoding decoding = draft.state().decoding();
+        draft.set(decoding.with(decoding.conversion().map(begun -> TableConversion.to(begun.target()))));
         String isOld = purge.beforeMs().map(Maintenance::before).orElse("true");
         TopicSchemas schemas = workspace.schemas(draft.state().source().topic(), Optional.empty());
         FileWriter writer = new FileWriter(workspace);

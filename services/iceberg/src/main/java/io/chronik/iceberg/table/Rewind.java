@@ -22,7 +22,7 @@ record Rewind(long lastSequence, List<Long> startOffsets) {
     private static final long OPEN = Long.MAX_VALUE;
 
     /// Records what `append` changes of it. Call it before the draft gets the new progress.
-    static Rewind update(Draft draft, Job.Append append) {
+    static Rewind update(TableDraft draft, Job.Append append) {
         Rewind stored = Optional.ofNullable(draft.current().properties().get(PROPERTY))
                 .map(json -> RecordCodec.read(Rewind.class, json.getBytes(UTF_8)))
                 .orElse(NONE);

@@ -26,7 +26,7 @@ import org.apache.iceberg.io.OutputFile;
 import org.apache.iceberg.util.JsonUtil;
 
 /// The data files of all snapshots of a table that has no deletes.
-record SnapshotHistory(Draft draft) {
+record SnapshotHistory(TableDraft draft) {
     /// A manifest after its files were replaced, and by how much they have grown.
     private record Replaced(ManifestFile manifest, long grownBytes) {}
 

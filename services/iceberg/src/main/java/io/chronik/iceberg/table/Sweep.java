@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.iceberg.call.StoreCall;
 import io.chronik.iceberg.files.Workspace;
-import io.chronik.iceberg.state.Conversion;
+import io.chronik.iceberg.state.TableConversion;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.state.TableStopped;
 import io.chronik.objectstore.ObjectStore;
@@ -54,7 +54,7 @@ record Sweep(Workspace workspace, StoreFiles files, TableMetadata metadata) {
             continuation = page.next();
         } while (!continuation.isEmpty());
         requireWhole(listed.build().sorted().toArray());
-        if (!Draft.mayDeleteFiles(metadata)) return List.of();
+        if (!TableDraft.mayDeleteFiles(metadata)) return List.of();
         long oldMs = Math.min(nowMs, newestMs) - FOREIGN_AGE_MS;
         return unused.stream()
                 .filter(entry -> TableKeys.termOf(entry.key()).isPresent()
@@ -101,13 +101,13 @@ record Sweep(Workspace workspace, StoreFiles files, TableMetadata metadata) {
     private Stream<String> staged() {
         Optional<String> index = ForeignChanges.stateOf(metadata)
                 .flatMap(state -> state.decoding().conversion())
-                .flatMap(Conversion::index);
+                .flatMap(TableConversion::index);
         return Stream.concat(index.stream(), new StagedFiles(workspace.keys(), files, index).keys());
     }
 
     private Stream<String> filesKeptBy(TableMetadata table) {
         Stream<String> replaced = table.snapshots().stream()
-                .flatMap(snapshot -> Stream.ofNullable(snapshot.summary().get(Draft.FORMER)))
+                .flatMap(snapshot -> Stream.ofNullable(snapshot.summary().get(TableDraft.FORMER)))
                 .flatMap(url -> {
                     TableMetadata former = TableMetadataParser.fromJson(new String(files.download(url), UTF_8));
                     return Stream.concat(Stream.of(url), filesOf(former.snapshots(), former));

@@ -9,8 +9,8 @@ import io.chronik.iceberg.columns.Partitioning;
 import io.chronik.iceberg.files.DeleteWriter;
 import io.chronik.iceberg.files.StoredFile;
 import io.chronik.iceberg.files.Workspace;
-import io.chronik.iceberg.state.Conversion;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.TableConversion;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.KeyMeanings;
 import io.chronik.iceberg.state.SchemaMeanings;
 import io.chronik.iceberg.state.TableState;
@@ -92,7 +92,7 @@ public final class TableJob {
                 .filter(state -> state.source().equals(job.source()))
                 .isPresent();
         if (!isForced && !isOwn) throw TableStopped.mayBeInUse("the table was dropped from the catalog, or renamed");
-        if (!isForced && !Draft.mayDeleteFiles(loaded.orElseThrow()))
+        if (!isForced && !TableDraft.mayDeleteFiles(loaded.orElseThrow()))
             throw TableStopped.mayBeInUse("the table has gc.enabled=false");
         if (isOwn) versions.drop();
     }
@@ -102,7 +102,7 @@ public final class TableJob {
                 IcebergTypes.schema(Columns.NONE),
                 job.source().location(),
                 Map.of(
-                        Draft.STATE, Draft.json(TableState.empty(job.source())),
+                        TableDraft.STATE, TableDraft.json(TableState.empty(job.source())),
                         TableProperties.FORMAT_VERSION, "2",
                         TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED, "true",
                         TableProperties.METADATA_PREVIOUS_VERSIONS_MAX, "5",
@@ -120,7 +120,7 @@ public final class TableJob {
                 throw new TableStopped("the catalog has lost commits; " + repair());
             if (!(job.action() instanceof Job.Open)) throw new Failure("another node has committed meanwhile");
         }
-        Draft draft = new Draft(base, state, job.keys(), files);
+        TableDraft draft = new TableDraft(base, state, job.keys(), files);
         Maintenance maintenance = new Maintenance(draft, workspace, job.settings());
         List<String> unused = List.of();
         switch (job.action()) {
@@ -129,7 +129,7 @@ public final class TableJob {
                 append(draft, append);
                 boolean isNew = append.decoding()
                         .conversion()
-                        .flatMap(Conversion::index)
+                        .flatMap(TableConversion::index)
                         .isEmpty();
                 if ((append.mayConvert() && isNew) || !job.allowsFormat2()) convert(draft);
                 draft.expireSnapshots(job.settings().snapshotRetentionMs(), job.nowMs());
@@ -162,7 +162,7 @@ public final class TableJob {
     }
 
     /// A sweep needs no registry, and the next check may succeed.
-    private void requireSameSchemas(Decoding decoding) {
+    private void requireSameSchemas(RowDecoding decoding) {
         String topic = job.source().topic();
         try {
             new SchemaMeanings(workspace.source().registry(), topic, decoding).requireUnchanged();
@@ -172,12 +172,12 @@ public final class TableJob {
         }
     }
 
-    private void convert(Draft draft) {
+    private void convert(TableDraft draft) {
         if (draft.state().decoding().conversion().isPresent()) new ConversionStep(job, draft, workspace, files).run();
     }
 
-    private void append(Draft draft, Job.Append append) {
-        Decoding decoding = append.decoding();
+    private void append(TableDraft draft, Job.Append append) {
+        RowDecoding decoding = append.decoding();
         Rewind rewind = job.source().isLatest() ? Rewind.update(draft, append) : Rewind.NONE;
         draft.set(
                 append.progress(),
@@ -227,11 +227,11 @@ public final class TableJob {
                 metadata.metadataFileLocation(),
                 job.catalog().isPresent(),
                 ForeignChanges.check(metadata, job.source()),
-                Draft.total(metadata, SnapshotSummary.TOTAL_RECORDS_PROP)
-                        - Draft.total(metadata, SnapshotSummary.TOTAL_POS_DELETES_PROP),
-                Draft.total(metadata, SnapshotSummary.TOTAL_DATA_FILES_PROP)
-                        + Draft.total(metadata, SnapshotSummary.TOTAL_DELETE_FILES_PROP),
-                Draft.total(metadata, SnapshotSummary.TOTAL_FILE_SIZE_PROP),
+                TableDraft.total(metadata, SnapshotSummary.TOTAL_RECORDS_PROP)
+                        - TableDraft.total(metadata, SnapshotSummary.TOTAL_POS_DELETES_PROP),
+                TableDraft.total(metadata, SnapshotSummary.TOTAL_DATA_FILES_PROP)
+                        + TableDraft.total(metadata, SnapshotSummary.TOTAL_DELETE_FILES_PROP),
+                TableDraft.total(metadata, SnapshotSummary.TOTAL_FILE_SIZE_PROP),
                 metadata.snapshots().size(),
                 Optional.ofNullable(metadata.currentSnapshot()).map(Snapshot::timestampMillis));
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.catalog.NodeStore;
@@ -36,7 +36,7 @@ class FileWriterTest {
     private static final Write.Options OPTIONS = new Write.Options(false, List.of());
 
     private final MemoryTopics topics = new MemoryTopics();
-    private final SourceTopic topic = topics.create("t", 3);
+    private final ScannedTopic topic = topics.create("t", 3);
     private final MemoryStore store = new MemoryStore("s3://bucket");
     private final TableKeys keys = new TableKeys(store.url(), "t", "0000000001-0000000000000000");
     private final FileWriter writer;
@@ -97,7 +97,7 @@ class FileWriterTest {
         var limits = new QueryLimits(1, 200 << 20, 1 << 30, false);
         var spilling = new FileWriter(new Workspace(
                 keys, new NodeStore(() -> Optional.of(store)), topics, limits, Long.MAX_VALUE, directory));
-        var part = new Write.Part(new OffsetRange(0, 0, count), Optional.empty(), false);
+        var part = new Write.Part(new PartitionRange(0, 0, count), Optional.empty(), false);
         var byHour = new Write.Options(false, List.of(new PartitionTerm("hour", Columns.TIMESTAMP_ID)));
 
         // When
@@ -111,7 +111,7 @@ class FileWriterTest {
     private Written write(String value, Optional<Write.Options> options) {
         for (int partition : topic.partitions()) topics.append("t", partition, 1_000, null, value);
         List<Write.Part> parts = topic.partitions().stream()
-                .map(partition -> new Write.Part(new OffsetRange(partition, 0, 1), Optional.empty(), false))
+                .map(partition -> new Write.Part(new PartitionRange(partition, 0, 1), Optional.empty(), false))
                 .toList();
         return writer.write(new Write(keys, topic, parts, Columns.NONE, false, options), 1);
     }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.columns.Columns;
@@ -26,7 +26,7 @@ class LogBatchesTest {
     private static final byte[] VALUE = new byte[300_000];
 
     private final MemoryTopics topics = new MemoryTopics();
-    private final SourceTopic topic = topics.create("t", 5);
+    private final ScannedTopic topic = topics.create("t", 5);
 
     LogBatchesTest() {
         for (int partition : topic.partitions()) {
@@ -59,7 +59,7 @@ class LogBatchesTest {
     void aPartitionWithAnotherLastRecordIsNotReadAhead() {
         var other = new Position.Fingerprint(1, fingerprint(1).crc32c() + 1);
 
-        Written written = readAround(new Write.Part(new OffsetRange(3, 2, RECORDS), Optional.of(other), false));
+        Written written = readAround(new Write.Part(new PartitionRange(3, 2, RECORDS), Optional.of(other), false));
 
         assertThat(written.truncated()).containsExactly(3);
     }
@@ -89,11 +89,11 @@ class LogBatchesTest {
     }
 
     private static Write.Part part(int partition, int end) {
-        return new Write.Part(new OffsetRange(partition, 0, end), Optional.empty(), false);
+        return new Write.Part(new PartitionRange(partition, 0, end), Optional.empty(), false);
     }
 
     private static Write.Part covered(int partition, int end) {
-        return new Write.Part(new OffsetRange(partition, 0, end), Optional.of(fingerprint(end - 1)), false);
+        return new Write.Part(new PartitionRange(partition, 0, end), Optional.of(fingerprint(end - 1)), false);
     }
 
     private static SimpleRecord record(int offset) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.StoreCall;
-import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.state.TableSettings;
@@ -79,7 +79,7 @@ class JobRoomTest {
                 Optional.empty(),
                 0,
                 true,
-                new Job.Append(List.of(), Progress.NONE, Progress.NONE, Decoding.NONE, false));
+                new Job.Append(List.of(), Progress.NONE, Progress.NONE, RowDecoding.NONE, false));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.chronik.postgres.session;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.postgres.syntax.CopyOptions;
+import io.chronik.postgres.syntax.CopyFormat;
 import io.chronik.postgres.wire.PgError;
 import io.chronik.postgres.wire.Replies;
 import io.chronik.postgres.wire.Replies.Fields;
@@ -24,18 +24,18 @@ final class CopyOutput {
     private static final String CONTROL_LETTERS = "bfnrtv";
 
     private final Replies replies;
-    private final CopyOptions options;
+    private final CopyFormat options;
     private final List<String> names;
     private final boolean isBinary;
     private final byte[] nullText;
     private boolean hasSentData;
 
     /// Announces the columns.
-    CopyOutput(Replies replies, CopyOptions options, List<String> names) throws IOException {
+    CopyOutput(Replies replies, CopyFormat options, List<String> names) throws IOException {
         this.replies = replies;
         this.options = options;
         this.names = names;
-        isBinary = options.format() == CopyOptions.Format.BINARY;
+        isBinary = options.format() == CopyFormat.Format.BINARY;
         nullText = options.nullText().getBytes(UTF_8);
         Set<String> known = Set.copyOf(names);
         for (String name : options.alwaysQuoted())
@@ -78,7 +78,7 @@ final class CopyOutput {
             if (i > 0) line.int8(options.delimiter());
             byte[] cell = cells.apply(i);
             if (cell == null) line.raw(nullText);
-            else if (options.format() == CopyOptions.Format.TEXT) writeEscaped(cell, line);
+            else if (options.format() == CopyFormat.Format.TEXT) writeEscaped(cell, line);
             else if (quoted.contains("*") || quoted.contains(names.get(i)) || needsQuotes(cell))
                 writeQuoted(cell, line);
             else line.raw(cell);

@@ -1,7 +1,7 @@
 package io.chronik.postgres.session;
 
 import io.chronik.postgres.catalog.SessionFacts;
-import io.chronik.postgres.syntax.CopyOptions;
+import io.chronik.postgres.syntax.CopyFormat;
 import io.chronik.postgres.syntax.PgCommand;
 import io.chronik.postgres.types.Cells;
 import io.chronik.postgres.types.PgType;
@@ -316,7 +316,7 @@ final class Execution {
 
     /// The binary format does not name its types. Drivers have the query described first, and must get those types.
     private long copy(PgCommand.Copy copy, Portal portal) throws IOException {
-        boolean isBinary = copy.options().format() == CopyOptions.Format.BINARY;
+        boolean isBinary = copy.options().format() == CopyFormat.Format.BINARY;
         Description described = lastDescription;
         lastDescription = null;
         try (ResultRows rows =

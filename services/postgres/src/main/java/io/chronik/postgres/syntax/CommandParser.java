@@ -132,7 +132,7 @@ public final class CommandParser {
             while (take(","));
             expect(")");
         } else while (at < sql.size()) addOlderOption(options);
-        return new PgCommand.Copy(query, CopyOptions.of(options));
+        return new PgCommand.Copy(query, CopyFormat.of(options));
     }
 
     private PgCommand.Query copiedQuery() {

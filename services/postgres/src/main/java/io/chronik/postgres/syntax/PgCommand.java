@@ -10,7 +10,7 @@ public sealed interface PgCommand {
     record Query(String text) implements PgCommand {}
 
     /// `COPY ... TO STDOUT`.
-    record Copy(Query query, CopyOptions options) implements PgCommand {}
+    record Copy(Query query, CopyFormat options) implements PgCommand {}
 
     /// @param wantsSnapshot whether it asks for REPEATABLE READ or SERIALIZABLE
     record Begin(boolean wantsSnapshot) implements PgCommand {}

@@ -4,7 +4,7 @@ import io.chronik.registry.contract.Guids;
 import io.chronik.registry.contract.RuleSets;
 import io.chronik.registry.contract.SchemaMetadata;
 import io.chronik.registry.state.Config;
-import io.chronik.registry.state.ConfigKey;
+import io.chronik.registry.state.RegistrySetting;
 import io.chronik.registry.state.Schema;
 import io.chronik.registry.state.SchemaContent;
 import io.chronik.registry.state.SubjectName;
@@ -184,12 +184,12 @@ final class Candidate {
                 .orElse(content);
         return content.withContract(
                 SchemaMetadata.merge(
-                        config.get(ConfigKey.DEFAULT_METADATA),
+                        config.get(RegistrySetting.DEFAULT_METADATA),
                         (request.hasMetadata() ? content : latest).metadata(),
-                        config.get(ConfigKey.OVERRIDE_METADATA)),
+                        config.get(RegistrySetting.OVERRIDE_METADATA)),
                 RuleSets.merge(
-                        config.get(ConfigKey.DEFAULT_RULE_SET),
+                        config.get(RegistrySetting.DEFAULT_RULE_SET),
                         (request.hasRuleSet() ? content : latest).ruleSet(),
-                        config.get(ConfigKey.OVERRIDE_RULE_SET)));
+                        config.get(RegistrySetting.OVERRIDE_RULE_SET)));
     }
 }

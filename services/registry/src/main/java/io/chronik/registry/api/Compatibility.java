@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.registry.contract.SchemaMetadata;
 import io.chronik.registry.state.CompatibilityLevel;
 import io.chronik.registry.state.Config;
-import io.chronik.registry.state.ConfigKey;
+import io.chronik.registry.state.RegistrySetting;
 import io.chronik.registry.state.Schema;
 import io.chronik.registry.state.SchemaContent;
 import io.chronik.registry.state.Version;
@@ -76,7 +76,7 @@ final class Compatibility {
 
     /// Decides `POST /compatibility/subjects/{subject}/versions`. A registered schema passes, as its registration
     /// would.
-    static Decision checkSubject(Exchange exchange) {
+    static RegistryDecision checkSubject(Exchange exchange) {
         Candidate candidate = Candidate.of(exchange, SchemaRequest.read(exchange));
         if (candidate.findVersion(false).isPresent()) return new Compatibility(exchange, candidate, List.of()).reply();
         candidate.requireRegistrable();
@@ -85,7 +85,7 @@ final class Compatibility {
 
     /// Decides `POST /compatibility/subjects/{subject}/versions/{version}`. Build tools check against `latest` before
     /// a subject's first version exists, which passes.
-    static Decision checkVersion(Exchange exchange) {
+    static RegistryDecision checkVersion(Exchange exchange) {
         boolean isFirst = exchange.versionNumber() == Exchange.LATEST
                 && !exchange.state().subject(exchange.subject()).isLive();
         List<Version> versions = isFirst ? List.of() : List.of(exchange.version(false));
@@ -107,7 +107,7 @@ final class Compatibility {
         return response;
     }
 
-    private Decision reply() {
+    private RegistryDecision reply() {
         ObjectNode response = JsonNodeFactory.instance.objectNode().put("is_compatible", problems.isEmpty());
         if (exchange.flag("verbose")) {
             messages().forEach(response.putArray("messages")::add);
@@ -117,11 +117,11 @@ final class Compatibility {
             ArrayNode details = response.putArray("problems");
             problems.stream().limit(RegistryLimits.MAX_MESSAGES).forEach(problem -> details.add(problem.toJson()));
         }
-        return Decision.reply(response);
+        return RegistryDecision.reply(response);
     }
 
     private boolean isInSameGroup(Schema old) {
-        String property = config.get(ConfigKey.COMPATIBILITY_GROUP);
+        String property = config.get(RegistrySetting.COMPATIBILITY_GROUP);
         return property.isEmpty()
                 || Objects.equals(
                         SchemaMetadata.properties(old.content().metadata()).get(property),

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.registry.state.Change;
 import io.chronik.registry.state.CompatibilityLevel;
 import io.chronik.registry.state.Config;
-import io.chronik.registry.state.ConfigKey;
+import io.chronik.registry.state.RegistrySetting;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.SubjectName;
 import java.util.ArrayList;
@@ -32,51 +32,51 @@ final class Configs {
 
     private Configs() {}
 
-    static Decision get(Exchange exchange) {
+    static RegistryDecision get(Exchange exchange) {
         SubjectName scope = exchange.scope();
-        if (exchange.flag("defaultToGlobal") || exchange.call().route() == Route.GET_GLOBAL_CONFIG) {
-            return Decision.reply(describe(exchange, exchange.config(scope)));
+        if (exchange.flag("defaultToGlobal") || exchange.call().route() == RegistryRoute.GET_GLOBAL_CONFIG) {
+            return RegistryDecision.reply(describe(exchange, exchange.config(scope)));
         }
         Config own = exchange.state().subject(scope).config();
         if (own.isEmpty() && !scope.equals(SubjectName.GLOBAL)) {
             throw ErrorCode.CONFIG_NOT_FOUND.because(Exchange.describe(scope) + " does not have subject-level"
                     + " compatibility configured. Set defaultToGlobal=true to get the config that applies.");
         }
-        return Decision.reply(describe(exchange, own));
+        return RegistryDecision.reply(describe(exchange, own));
     }
 
     /// Changes the fields that the request has, and returns them. A null removes a setting.
-    static Decision set(Exchange exchange) {
+    static RegistryDecision set(Exchange exchange) {
         SubjectName scope = exchange.scope();
         RegistryLimits.checkSubjectOrContext(scope);
-        RequestBody body = RequestBody.parse(exchange.request().body(), ErrorCode.UNPROCESSABLE);
-        Map<ConfigKey, String> changes = new EnumMap<>(ConfigKey.class);
+        JsonBody body = JsonBody.parse(exchange.request().body(), ErrorCode.UNPROCESSABLE);
+        Map<RegistrySetting, String> changes = new EnumMap<>(RegistrySetting.class);
         for (Map.Entry<String, JsonNode> field : body.json().properties()) {
             String name = field.getKey();
-            Optional<ConfigKey> key = key(name);
+            Optional<RegistrySetting> key = key(name);
             if (key.isEmpty()) requireUnset(name, field.getValue());
             else if (field.getValue().isNull()) changes.putIfAbsent(key.get(), "");
             else changes.put(key.get(), value(key.get(), body, name));
         }
-        checkAlias(exchange, scope, changes.getOrDefault(ConfigKey.ALIAS, ""));
+        checkAlias(exchange, scope, changes.getOrDefault(RegistrySetting.ALIAS, ""));
         exchange.requireWritable(scope);
 
         Config old = exchange.state().subject(scope).config();
         Config changed = old.with(changes);
-        return Decision.write(
+        return RegistryDecision.write(
                 changed.equals(old) ? List.of() : List.of(new Change.SetConfig(scope, changed)),
                 toJson(new Config(changes), LEVEL_IN_UPDATES));
     }
 
     /// Returns the config that was removed.
-    static Decision delete(Exchange exchange) {
+    static RegistryDecision delete(Exchange exchange) {
         SubjectName scope = exchange.scope();
         Config old = exchange.state().subject(scope).config();
         if (old.isEmpty() && !scope.isContext()) {
             throw ErrorCode.SUBJECT_NOT_FOUND.because("Subject '" + scope + "' has no config of its own.");
         }
         exchange.requireWritable(scope);
-        return Decision.write(
+        return RegistryDecision.write(
                 old.isEmpty() ? List.of() : List.of(new Change.SetConfig(scope, Config.EMPTY)),
                 describe(exchange, old));
     }
@@ -89,9 +89,9 @@ final class Configs {
         return changes;
     }
 
-    private static Optional<ConfigKey> key(String field) {
-        if (field.equals(LEVEL_IN_UPDATES)) return Optional.of(ConfigKey.COMPATIBILITY_LEVEL);
-        return Stream.of(ConfigKey.values())
+    private static Optional<RegistrySetting> key(String field) {
+        if (field.equals(LEVEL_IN_UPDATES)) return Optional.of(RegistrySetting.COMPATIBILITY_LEVEL);
+        return Stream.of(RegistrySetting.values())
                 .filter(key -> key.field().equals(field))
                 .findFirst();
     }
@@ -103,13 +103,13 @@ final class Configs {
                 || (ALWAYS_OFF.contains(field) && value.asText().equals("false"));
         if (isOff) return;
         throw ErrorCode.UNPROCESSABLE.because("The setting '" + field + "' is not supported. The settings are "
-                + Stream.of(ConfigKey.values())
-                        .map(key -> key == ConfigKey.COMPATIBILITY_LEVEL ? LEVEL_IN_UPDATES : key.field())
+                + Stream.of(RegistrySetting.values())
+                        .map(key -> key == RegistrySetting.COMPATIBILITY_LEVEL ? LEVEL_IN_UPDATES : key.field())
                         .collect(Collectors.joining(", "))
                 + ".");
     }
 
-    private static String value(ConfigKey key, RequestBody body, String field) {
+    private static String value(RegistrySetting key, JsonBody body, String field) {
         String value = switch (key) {
             case COMPATIBILITY_LEVEL ->
                 body.constant(field, CompatibilityLevel.class, ErrorCode.INVALID_LEVEL)
@@ -121,7 +121,7 @@ final class Configs {
             case DEFAULT_METADATA, OVERRIDE_METADATA -> body.metadata(field).orElse("");
             case DEFAULT_RULE_SET, OVERRIDE_RULE_SET -> body.ruleSet(field).orElse("");
         };
-        int maxBytes = key == ConfigKey.COMPATIBILITY_GROUP
+        int maxBytes = key == RegistrySetting.COMPATIBILITY_GROUP
                 ? RegistryLimits.MAX_NAME_BYTES
                 : RegistryLimits.MAX_CONTRACT_BYTES;
         RegistryLimits.checkSize(value, maxBytes, "The setting '" + field + "'", ErrorCode.UNPROCESSABLE);
@@ -142,7 +142,7 @@ final class Configs {
     /// Clients expect a level in every config that they read, so an inherited one is filled in.
     private static ObjectNode describe(Exchange exchange, Config config) {
         String level = exchange.config(exchange.scope()).level().name();
-        return toJson(config.with(Map.of(ConfigKey.COMPATIBILITY_LEVEL, level)), ConfigKey.COMPATIBILITY_LEVEL.field());
+        return toJson(config.with(Map.of(RegistrySetting.COMPATIBILITY_LEVEL, level)), RegistrySetting.COMPATIBILITY_LEVEL.field());
     }
 
     private static ObjectNode toJson(Config config, String levelField) {

@@ -15,7 +15,7 @@ final class Contexts {
 
     private Contexts() {}
 
-    static Decision list(Exchange exchange) {
+    static RegistryDecision list(Exchange exchange) {
         Stream<String> others = exchange.state()
                 .contexts()
                 .filter(context -> !context.equals(SubjectName.DEFAULT_CONTEXT))
@@ -25,24 +25,24 @@ final class Contexts {
         exchange.page(Stream.concat(Stream.of(SubjectName.DEFAULT_CONTEXT), others)
                         .filter(context -> context.startsWith(prefix)))
                 .forEachOrdered(json::add);
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
     /// Raises the context's last id, and never lowers it. It changes no schema, so every mode allows it.
-    static Decision reserveIds(Exchange exchange) {
+    static RegistryDecision reserveIds(Exchange exchange) {
         SubjectName scope = exchange.scope();
         RegistryLimits.checkSubjectOrContext(scope);
-        int requested = RequestBody.parse(exchange.request().body(), ErrorCode.UNPROCESSABLE)
+        int requested = JsonBody.parse(exchange.request().body(), ErrorCode.UNPROCESSABLE)
                 .integer("maxId");
         if (requested < 1) throw ErrorCode.UNPROCESSABLE.because("The field 'maxId' must be a positive integer.");
         int last = exchange.lastId(scope.context());
-        return Decision.write(
+        return RegistryDecision.write(
                 requested > last ? exchange.losses().assign(exchange.state(), scope.context(), requested) : List.of(),
                 JsonNodeFactory.instance.objectNode().put("maxId", Math.max(requested, last)));
     }
 
     /// The context's last id stays, so its ids are not given again if it comes back.
-    static Decision delete(Exchange exchange) {
+    static RegistryDecision delete(Exchange exchange) {
         SubjectName scope = exchange.scope();
         if (scope.equals(SubjectName.GLOBAL)) {
             throw ErrorCode.NOT_PERMITTED.because("The default context cannot be deleted.");
@@ -52,7 +52,7 @@ final class Contexts {
                     "Context '" + scope.context() + "' is not empty. Delete its subjects permanently first.");
         }
         exchange.requireWritable(scope);
-        return Decision.write(Configs.clear(exchange.state(), scope), NO_CONTENT);
+        return RegistryDecision.write(Configs.clear(exchange.state(), scope), NO_CONTENT);
     }
 
     private static Stream<SubjectName> subjects(RegistryState state, String context) {

@@ -5,7 +5,7 @@ import io.chronik.registry.state.IdLosses;
 import io.chronik.registry.state.Mode;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
-import io.chronik.registry.state.SchemaId;
+import io.chronik.registry.state.ContextualId;
 import io.chronik.registry.state.Subject;
 import io.chronik.registry.state.SubjectName;
 import io.chronik.registry.state.Version;
@@ -22,7 +22,7 @@ record Exchange(
         RegistryState state,
         IdLosses losses,
         Config defaults,
-        ParsedSchemas schemas,
+        CachingSchemaParser schemas,
         Permissions permissions,
         long nowMs) {
 
@@ -130,7 +130,7 @@ record Exchange(
     }
 
     /// Whether the sender has the route's permission on any subject that has the schema.
-    boolean allows(SchemaId id) {
+    boolean allows(ContextualId id) {
         return state.users(id, true).anyMatch(user -> allows(user.subject()));
     }
 

@@ -12,10 +12,10 @@ import java.util.List;
 final class Modes {
     private Modes() {}
 
-    static Decision get(Exchange exchange) {
+    static RegistryDecision get(Exchange exchange) {
         SubjectName scope = exchange.scope();
         boolean inherits = exchange.flag("defaultToGlobal")
-                || exchange.call().route() == Route.GET_GLOBAL_MODE
+                || exchange.call().route() == RegistryRoute.GET_GLOBAL_MODE
                 || scope.equals(SubjectName.GLOBAL);
         Mode mode = inherits
                 ? exchange.state().effectiveMode(scope)
@@ -24,13 +24,13 @@ final class Modes {
             throw ErrorCode.MODE_NOT_FOUND.because(Exchange.describe(scope) + " does not have subject-level mode"
                     + " configured. Set defaultToGlobal=true to get the mode that applies.");
         }
-        return Decision.reply(toJson(mode));
+        return RegistryDecision.reply(toJson(mode));
     }
 
-    static Decision set(Exchange exchange) {
+    static RegistryDecision set(Exchange exchange) {
         SubjectName scope = exchange.scope();
         RegistryLimits.checkSubjectOrContext(scope);
-        Mode mode = RequestBody.parse(exchange.request().body(), ErrorCode.INVALID_MODE)
+        Mode mode = JsonBody.parse(exchange.request().body(), ErrorCode.INVALID_MODE)
                 .constant("mode", Mode.class, ErrorCode.INVALID_MODE);
         RegistryState state = exchange.state();
         boolean startsImport = mode == Mode.IMPORT && state.effectiveMode(scope) != Mode.IMPORT;
@@ -39,17 +39,17 @@ final class Modes {
                     + Exchange.describe(scope) + " has schemas, whose ids and versions can conflict with imported ones."
                     + " Delete them, or set force=true.");
         }
-        return Decision.write(
+        return RegistryDecision.write(
                 mode == state.subject(scope).mode() ? List.of() : List.of(new Change.SetMode(scope, mode)),
                 toJson(mode));
     }
 
     /// Returns the mode that was removed.
-    static Decision delete(Exchange exchange) {
+    static RegistryDecision delete(Exchange exchange) {
         SubjectName scope = exchange.scope();
         Mode old = exchange.state().subject(scope).mode();
-        if (old != null) return Decision.write(List.of(new Change.SetMode(scope, null)), toJson(old));
-        if (scope.isContext()) return Decision.reply(toJson(exchange.state().effectiveMode(scope)));
+        if (old != null) return RegistryDecision.write(List.of(new Change.SetMode(scope, null)), toJson(old));
+        if (scope.isContext()) return RegistryDecision.reply(toJson(exchange.state().effectiveMode(scope)));
         throw ErrorCode.SUBJECT_NOT_FOUND.because("Subject '" + scope + "' has no mode of its own.");
     }
 

@@ -25,7 +25,7 @@ final class Registration {
 
     private Registration() {}
 
-    static Decision register(Exchange exchange) {
+    static RegistryDecision register(Exchange exchange) {
         SubjectName subject = exchange.subject();
         RegistryLimits.checkSubject(subject);
         SchemaRequest request = SchemaRequest.read(exchange);
@@ -42,7 +42,7 @@ final class Registration {
                 .filter(version -> requestedNumber <= 0 || requestedNumber == version.number());
         if (existing.isPresent()) {
             Version version = existing.get();
-            return Decision.reply(response(exchange, request, version, exchange.schemaOf(subject, version)));
+            return RegistryDecision.reply(response(exchange, request, version, exchange.schemaOf(subject, version)));
         }
 
         exchange.requireWritable(subject);
@@ -85,7 +85,7 @@ final class Registration {
                 .orElse(0);
     }
 
-    private static Decision addVersion(Exchange exchange, Candidate candidate, int requestedNumber) {
+    private static RegistryDecision addVersion(Exchange exchange, Candidate candidate, int requestedNumber) {
         SubjectName subject = exchange.subject();
         candidate.requireRegistrable();
         requireRoomForVersion(exchange);
@@ -112,7 +112,7 @@ final class Registration {
         requireNoRestoredMeaning(exchange, schema);
         Version version = new Version(number, schema.id(), schema.guid(), exchange.nowMs(), false);
         changes.add(new Change.SetVersion(subject, number, version));
-        return Decision.write(
+        return RegistryDecision.write(
                 changes, compatibility.addWarnings(response(exchange, candidate.request(), version, schema)));
     }
 

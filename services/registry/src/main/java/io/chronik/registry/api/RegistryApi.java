@@ -4,30 +4,30 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.registry.state.CompatibilityLevel;
 import io.chronik.registry.state.Config;
-import io.chronik.registry.state.ConfigKey;
+import io.chronik.registry.state.RegistrySetting;
 import io.chronik.registry.state.IdLosses;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.SubjectName;
 import io.chronik.schemas.protocol.RegistryRequest;
 import java.util.Map;
 
-/// Authorizes and decides requests. It has no state besides the caches of [ParsedSchemas], and is thread-safe.
+/// Authorizes and decides requests. It has no state besides the caches of [CachingSchemaParser], and is thread-safe.
 ///
 /// The records of a write are valid only directly after the state that it was decided on. To keep parsing out of a
 /// lock, decide the write on any thread, and decide it again under the lock if the state has changed meanwhile: the
 /// second time, the parsed schemas and their comparisons are cached.
 public final class RegistryApi {
-    private final ParsedSchemas schemas;
+    private final CachingSchemaParser schemas;
     private final Identity identity;
     private final Config defaults;
 
-    public RegistryApi(ParsedSchemas schemas, Identity identity) {
+    public RegistryApi(CachingSchemaParser schemas, Identity identity) {
         this(schemas, identity, CompatibilityLevel.BACKWARD);
     }
 
     /// @param defaultLevel applies where no level is set through the API
-    public RegistryApi(ParsedSchemas schemas, Identity identity, CompatibilityLevel defaultLevel) {
-        this.defaults = new Config(Map.of(ConfigKey.COMPATIBILITY_LEVEL, defaultLevel.name()));
+    public RegistryApi(CachingSchemaParser schemas, Identity identity, CompatibilityLevel defaultLevel) {
+        this.defaults = new Config(Map.of(RegistrySetting.COMPATIBILITY_LEVEL, defaultLevel.name()));
         this.schemas = schemas;
         this.identity = identity;
     }
@@ -35,26 +35,26 @@ public final class RegistryApi {
     /// Bad input gets an error response, never an exception.
     ///
     /// @param nowMs the timestamp of a new version
-    public Decision handle(RegistryRequest request, RegistryState state, Permissions permissions, long nowMs) {
+    public RegistryDecision handle(RegistryRequest request, RegistryState state, Permissions permissions, long nowMs) {
         return handle(request, state, IdLosses.NONE, permissions, nowMs);
     }
 
     /// Handles a request in a cluster that may have lost schemas.
-    public Decision handle(
+    public RegistryDecision handle(
             RegistryRequest request, RegistryState state, IdLosses losses, Permissions permissions, long nowMs) {
         try {
             RegistryCall call = Routes.match(request).orElseThrow(() -> Routes.unmatched(request));
             Exchange exchange = new Exchange(request, call, state, losses, defaults, schemas, permissions, nowMs);
             authorize(exchange);
-            QueryParameters.check(request, call.route());
+            UrlParameterCheck.check(request, call.route());
             return decide(exchange);
         } catch (Rejection rejection) {
-            return Decision.reply(rejection.response());
+            return RegistryDecision.reply(rejection.response());
         }
     }
 
     private static void authorize(Exchange exchange) {
-        Route route = exchange.call().route();
+        RegistryRoute route = exchange.call().route();
         Access access = route.access();
         switch (route.scope()) {
             case NONE, PUBLIC_STATE, FILTERED -> {}
@@ -68,9 +68,9 @@ public final class RegistryApi {
         }
     }
 
-    private Decision decide(Exchange exchange) {
+    private RegistryDecision decide(Exchange exchange) {
         return switch (exchange.call().route()) {
-            case ROOT -> Decision.reply(JsonNodeFactory.instance.objectNode());
+            case ROOT -> RegistryDecision.reply(JsonNodeFactory.instance.objectNode());
             case CLUSTER_ID -> clusterId();
             case SERVER_VERSION -> serverVersion();
             case SCHEMA_TYPES -> SchemaReads.types();
@@ -91,8 +91,8 @@ public final class RegistryApi {
             case LATEST_WITH_METADATA -> SubjectReads.latestWithMetadata(exchange);
             case LOOK_UP -> SubjectReads.lookUp(exchange);
             case REGISTER -> Registration.register(exchange);
-            case DELETE_SUBJECT -> Deletion.deleteSubject(exchange);
-            case DELETE_VERSION -> Deletion.deleteVersion(exchange);
+            case DELETE_SUBJECT -> VersionDeletion.deleteSubject(exchange);
+            case DELETE_VERSION -> VersionDeletion.deleteVersion(exchange);
             case CHECK_SUBJECT -> Compatibility.checkSubject(exchange);
             case CHECK_VERSION -> Compatibility.checkVersion(exchange);
             case GET_GLOBAL_CONFIG, GET_CONFIG -> Configs.get(exchange);
@@ -106,18 +106,18 @@ public final class RegistryApi {
         };
     }
 
-    private Decision clusterId() {
+    private RegistryDecision clusterId() {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("id", identity.clusterId());
         ObjectNode scope = json.putObject("scope");
         scope.putArray("path");
         scope.putObject("clusters")
                 .put("kafka-cluster", identity.clusterId())
                 .put("schema-registry-cluster", "schema-registry");
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
-    private Decision serverVersion() {
-        return Decision.reply(JsonNodeFactory.instance
+    private RegistryDecision serverVersion() {
+        return RegistryDecision.reply(JsonNodeFactory.instance
                 .objectNode()
                 .put("version", identity.version())
                 .put("commitId", ""));

@@ -6,7 +6,7 @@ import java.util.Map;
 ///
 /// @param context from the prefix `/contexts/{context}`, or else the default one
 /// @param variables the values of the variables in the route's pattern
-public record RegistryCall(Route route, String context, Map<String, String> variables) {
+public record RegistryCall(RegistryRoute route, String context, Map<String, String> variables) {
     public RegistryCall {
         variables = Map.copyOf(variables);
     }

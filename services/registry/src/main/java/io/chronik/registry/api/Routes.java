@@ -8,21 +8,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the [Route] of a request.
+/// Finds the [RegistryRoute] of a request.
 public final class Routes {
 
-    private record Template(Route route, List<String> segments) {}
+    private record Template(RegistryRoute route, List<String> segments) {}
 
     /// The routes that can follow a context prefix.
-    private static final List<Template> TEMPLATES = Stream.of(Route.values())
-            .filter(route -> route != Route.DELETE_CONTEXT)
+    private static final List<Template> TEMPLATES = Stream.of(RegistryRoute.values())
+            .filter(route -> route != RegistryRoute.DELETE_CONTEXT)
             .map(route -> new Template(route, List.of(route.pattern().split("/"))))
             .toList();
 
     private Routes() {}
 
-    public static List<Route> all() {
-        return List.of(Route.values());
+    public static List<RegistryRoute> all() {
+        return List.of(RegistryRoute.values());
     }
 
     public static Optional<RegistryCall> match(RegistryRequest request) {
@@ -66,7 +66,7 @@ public final class Routes {
         List<String> path = withoutTrailingSlash(fullPath);
         if (path.size() == 2 && path.getFirst().equals("contexts")) {
             String context = contextName(path.get(1));
-            return Stream.of(Route.ROOT, Route.DELETE_CONTEXT).map(route -> new RegistryCall(route, context, Map.of()));
+            return Stream.of(RegistryRoute.ROOT, RegistryRoute.DELETE_CONTEXT).map(route -> new RegistryCall(route, context, Map.of()));
         }
         List<String> rest = withoutContext(path);
         String context = rest.size() < path.size() ? contextName(path.get(1)) : SubjectName.DEFAULT_CONTEXT;

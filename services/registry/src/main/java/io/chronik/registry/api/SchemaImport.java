@@ -15,7 +15,7 @@ import java.util.UUID;
 final class SchemaImport {
     private SchemaImport() {}
 
-    static Decision decide(Exchange exchange, SchemaRequest request) {
+    static RegistryDecision decide(Exchange exchange, SchemaRequest request) {
         // Subjects share their ids. Choosing one could use up all others, or give a deleted id a new meaning.
         exchange.authorize(Access.ALTER_CONFIGS, SubjectName.GLOBAL);
         SubjectName subject = exchange.subject();
@@ -48,7 +48,7 @@ final class SchemaImport {
                 ? new Version(number, id, schema.guid(), exchange.nowMs(), deleted)
                 : old.withDeleted(deleted);
         if (!version.equals(old)) changes.add(new Change.SetVersion(subject, number, version));
-        return Decision.write(changes, SchemaJson.version(exchange, subject, version, schema));
+        return RegistryDecision.write(changes, SchemaJson.version(exchange, subject, version, schema));
     }
 
     private static Schema newSchema(Exchange exchange, SchemaRequest request, Candidate candidate) {

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 final class SchemaReads {
     private SchemaReads() {}
 
-    static Decision types() {
-        return Decision.reply(
+    static RegistryDecision types() {
+        return RegistryDecision.reply(
                 JsonNodeFactory.instance.arrayNode().add("AVRO").add("JSON").add("PROTOBUF"));
     }
 
-    static Decision list(Exchange exchange) {
+    static RegistryDecision list(Exchange exchange) {
         String ruleType = exchange.request().parameter("ruleType").orElse("");
         Stream<Map.Entry<SubjectName, Version>> versions = exchange.listedSubjects("")
                 .flatMap(entry ->
@@ -49,10 +49,10 @@ final class SchemaReads {
                         + " characters. Read it in pages with offset and limit, or set subjectPrefix.");
             }
         });
-        return Decision.reply(RegistryResponse.ok(json.append(']').toString()));
+        return RegistryDecision.reply(RegistryResponse.ok(json.append(']').toString()));
     }
 
-    static Decision byId(Exchange exchange) {
+    static RegistryDecision byId(Exchange exchange) {
         Schema schema = find(exchange);
         SubjectName hint = hint(exchange);
         SubjectName subject = new SubjectName(schema.context(), hint.name());
@@ -63,39 +63,39 @@ final class SchemaReads {
                 .ifPresent(version -> json.put("subject", subject.qualified()).put("version", version.number()));
         json.put("id", schema.id()).setAll(SchemaJson.schema(exchange, schema, hint.context()));
         if (exchange.flag("fetchMaxId")) json.put("maxId", exchange.lastId(schema.context()));
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
     /// It needs no permission, because a read by id also tells anybody whether the id exists.
-    static Decision maxId(Exchange exchange) {
+    static RegistryDecision maxId(Exchange exchange) {
         int maxId = exchange.state()
                 .contexts()
                 .mapToInt(exchange::lastId)
                 .reduce(exchange.lastId(SubjectName.DEFAULT_CONTEXT), Math::max);
-        return Decision.reply(JsonNodeFactory.instance.objectNode().put("maxId", maxId));
+        return RegistryDecision.reply(JsonNodeFactory.instance.objectNode().put("maxId", maxId));
     }
 
-    static Decision textById(Exchange exchange) {
-        return Decision.reply(RegistryResponse.ok(SchemaJson.text(exchange, find(exchange))));
+    static RegistryDecision textById(Exchange exchange) {
+        return RegistryDecision.reply(RegistryResponse.ok(SchemaJson.text(exchange, find(exchange))));
     }
 
-    static Decision subjectsById(Exchange exchange) {
+    static RegistryDecision subjectsById(Exchange exchange) {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
         exchange.page(users(exchange).map(user -> user.subject().qualified()).distinct())
                 .forEachOrdered(json::add);
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
-    static Decision versionsById(Exchange exchange) {
+    static RegistryDecision versionsById(Exchange exchange) {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
         exchange.page(users(exchange))
                 .forEachOrdered(user -> json.addObject()
                         .put("subject", user.subject().qualified())
                         .put("version", user.version()));
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
-    static Decision byGuid(Exchange exchange) {
+    static RegistryDecision byGuid(Exchange exchange) {
         String context = exchange.call().context();
         List<Schema> schemas = findByGuid(exchange);
         Optional<Schema> local = schemas.stream()
@@ -105,15 +105,15 @@ final class SchemaReads {
         // Clients cache the schema under this id, which would be wrong for an id of another context.
         local.ifPresent(schema -> json.put("id", schema.id()));
         json.setAll(SchemaJson.schema(exchange, local.orElse(schemas.getFirst()), context));
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
-    static Decision idsByGuid(Exchange exchange) {
+    static RegistryDecision idsByGuid(Exchange exchange) {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
         exchange.page(findByGuid(exchange).stream())
                 .forEachOrdered(schema ->
                         json.addObject().put("context", schema.context()).put("id", schema.id()));
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
     private static Stream<Version> listedVersions(Exchange exchange, Subject subject) {

@@ -20,9 +20,9 @@ import java.util.Optional;
 ///
 /// @param content as it was sent, except that references to the latest version have its number
 /// @param hasMetadata false if the body leaves the metadata to be inherited; the same for `hasRuleSet`
-record SchemaRequest(RequestBody body, SchemaContent content, boolean hasMetadata, boolean hasRuleSet) {
+record SchemaRequest(JsonBody body, SchemaContent content, boolean hasMetadata, boolean hasRuleSet) {
     static SchemaRequest read(Exchange exchange) {
-        RequestBody body = RequestBody.parse(exchange.request().body(), ErrorCode.INVALID_SCHEMA);
+        JsonBody body = JsonBody.parse(exchange.request().body(), ErrorCode.INVALID_SCHEMA);
         if (!body.json().path("schemaTagsToAdd").isEmpty()
                 || !body.json().path("schemaTagsToRemove").isEmpty()) {
             throw ErrorCode.INVALID_SCHEMA.because("This schema registry does not support schemaTagsToAdd and"
@@ -38,7 +38,7 @@ record SchemaRequest(RequestBody body, SchemaContent content, boolean hasMetadat
         return new SchemaRequest(body, content, metadata.isPresent(), ruleSet.isPresent());
     }
 
-    private static String text(RequestBody body) {
+    private static String text(JsonBody body) {
         if (body.json().path("schema").isContainerNode()) {
             throw ErrorCode.INVALID_SCHEMA.because(
                     "The field 'schema' must be a string. Send the schema's text, with its quotes escaped.");
@@ -46,7 +46,7 @@ record SchemaRequest(RequestBody body, SchemaContent content, boolean hasMetadat
         return body.string("schema");
     }
 
-    private static SchemaType type(RequestBody body) {
+    private static SchemaType type(JsonBody body) {
         return body.string("schemaType").isEmpty()
                 ? SchemaType.AVRO
                 : body.constant("schemaType", SchemaType.class, ErrorCode.INVALID_SCHEMA);
@@ -63,7 +63,7 @@ record SchemaRequest(RequestBody body, SchemaContent content, boolean hasMetadat
         return exchange.schemaOf(subject, latest.get()).content();
     }
 
-    private static List<SchemaReference> references(Exchange exchange, RequestBody body) {
+    private static List<SchemaReference> references(Exchange exchange, JsonBody body) {
         JsonNode array = body.field("references").orElseGet(JsonNodeFactory.instance::arrayNode);
         if (!array.isArray() || array.size() > SchemaLimits.MAX_DEPENDENCIES) {
             throw ErrorCode.INVALID_SCHEMA.because("The field 'references' must be an array of at most "
@@ -73,7 +73,7 @@ record SchemaRequest(RequestBody body, SchemaContent content, boolean hasMetadat
         Map<String, SchemaReference> byName = new HashMap<>();
         for (JsonNode element : array) {
             SchemaReference reference =
-                    reference(exchange, new RequestBody(element, ErrorCode.INVALID_SCHEMA), references.size());
+                    reference(exchange, new JsonBody(element, ErrorCode.INVALID_SCHEMA), references.size());
             SchemaReference sameName = byName.put(reference.name(), reference);
             if (sameName != null && !sameName.equals(reference)) {
                 throw ErrorCode.INVALID_SCHEMA.because("Two references are named '" + reference.name()
@@ -84,7 +84,7 @@ record SchemaRequest(RequestBody body, SchemaContent content, boolean hasMetadat
         return references;
     }
 
-    private static SchemaReference reference(Exchange exchange, RequestBody json, int index) {
+    private static SchemaReference reference(Exchange exchange, JsonBody json, int index) {
         String name = json.string("name");
         String subject = json.string("subject");
         int number = json.integer("version");

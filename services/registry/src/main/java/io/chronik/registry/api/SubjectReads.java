@@ -17,35 +17,35 @@ import java.util.stream.IntStream;
 final class SubjectReads {
     private SubjectReads() {}
 
-    static Decision list(Exchange exchange) {
+    static RegistryDecision list(Exchange exchange) {
         boolean deletedOnly = deletedOnly(exchange);
         boolean deleted = exchange.flag("deleted");
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
         exchange.page(exchange.listedSubjects(Exchange.ALL_CONTEXTS)
                         .filter(entry -> entry.getValue().isLive() ? !deletedOnly : deleted || deletedOnly))
                 .forEachOrdered(entry -> json.add(entry.getKey().qualified()));
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
-    static Decision versions(Exchange exchange) {
+    static RegistryDecision versions(Exchange exchange) {
         boolean deletedOnly = deletedOnly(exchange);
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
         exchange.page(exchange.versions(deletedOnly || exchange.flag("deleted")).stream()
                         .filter(version -> version.deleted() || !deletedOnly))
                 .forEachOrdered(version -> json.add(version.number()));
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
-    static Decision version(Exchange exchange) {
+    static RegistryDecision version(Exchange exchange) {
         return reply(exchange, exchange.version(exchange.flag("deleted")));
     }
 
-    static Decision text(Exchange exchange) {
+    static RegistryDecision text(Exchange exchange) {
         Schema schema = exchange.schemaOf(exchange.subject(), exchange.version(exchange.flag("deleted")));
-        return Decision.reply(RegistryResponse.ok(SchemaJson.text(exchange, schema)));
+        return RegistryDecision.reply(RegistryResponse.ok(SchemaJson.text(exchange, schema)));
     }
 
-    static Decision referencedBy(Exchange exchange) {
+    static RegistryDecision referencedBy(Exchange exchange) {
         RegistryState state = exchange.state();
         SubjectVersion target = new SubjectVersion(
                 exchange.subject(),
@@ -54,10 +54,10 @@ final class SubjectReads {
         exchange.page(state.referrers(target)
                         .filter(id -> state.users(id, false).anyMatch(user -> exchange.allows(user.subject()))))
                 .forEachOrdered(id -> json.add(id.id()));
-        return Decision.reply(json);
+        return RegistryDecision.reply(json);
     }
 
-    static Decision lookUp(Exchange exchange) {
+    static RegistryDecision lookUp(Exchange exchange) {
         boolean deleted = exchange.flag("deleted");
         SubjectName subject = exchange.subject();
         if (exchange.state().subject(subject).latest(deleted).isEmpty()) throw Rejection.subjectNotFound(subject);
@@ -65,7 +65,7 @@ final class SubjectReads {
         return reply(exchange, candidate.findVersion(deleted).orElseThrow(() -> notFound(subject, "this schema")));
     }
 
-    static Decision latestWithMetadata(Exchange exchange) {
+    static RegistryDecision latestWithMetadata(Exchange exchange) {
         List<String> keys = exchange.request().parameters("key");
         List<String> values = exchange.request().parameters("value");
         if (keys.size() != values.size()) {
@@ -87,9 +87,9 @@ final class SubjectReads {
         return exchange.flag("deletedOnly") || exchange.flag("deleted_only");
     }
 
-    private static Decision reply(Exchange exchange, Version version) {
+    private static RegistryDecision reply(Exchange exchange, Version version) {
         SubjectName subject = exchange.subject();
-        return Decision.reply(SchemaJson.version(exchange, subject, version, exchange.schemaOf(subject, version)));
+        return RegistryDecision.reply(SchemaJson.version(exchange, subject, version, exchange.schemaOf(subject, version)));
     }
 
     private static Rejection notFound(SubjectName subject, String what) {

@@ -6,7 +6,7 @@ import io.chronik.log.segment.LogDamaged;
 import io.chronik.registry.cluster.PeerMessage.Read;
 import io.chronik.registry.cluster.PeerMessage.Standing;
 import io.chronik.registry.state.LogRecord;
-import io.chronik.registry.store.Deadline;
+import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.LogChunk;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.replication.HighWatermarkListener;
@@ -57,7 +57,7 @@ final class LeaderEpoch {
         return partition.id().topicId();
     }
 
-    LogChunk read(Read request, Deadline deadline) {
+    LogChunk read(Read request, WaitDeadline deadline) {
         if (!request.topicId().equals(topicId())) {
             throw RegistryUnavailableException.noLeader("its topic has been recreated");
         }
@@ -89,7 +89,7 @@ final class LeaderEpoch {
     ///
     /// A leader that was paused or partitioned still believes that it leads. But the first successor to act comes
     /// from its maximal ISR, and has then left this epoch. So it is enough that all those replicas still follow.
-    void confirm(Deadline deadline) {
+    void confirm(WaitDeadline deadline) {
         int partitionEpoch = view().assignment().partitionEpoch();
         List<Integer> candidates = deadline.await(onLane(() -> partition.maximalIsr(leaderEpoch)), "reading the ISR");
         BooleanSupplier hasSameIsr = () -> partition.view().assignment().partitionEpoch() == partitionEpoch;
@@ -120,7 +120,7 @@ final class LeaderEpoch {
     }
 
     /// Returns when everything in the log is committed.
-    void awaitCommit(Deadline deadline) {
+    void awaitCommit(WaitDeadline deadline) {
         PartitionView before = view();
         long endOffset = before.log().endOffset();
         if (before.highWatermark() >= endOffset) {

@@ -9,7 +9,7 @@ import io.chronik.registry.cluster.PeerMessage.Rejected;
 import io.chronik.registry.cluster.PeerMessage.Standing;
 import io.chronik.registry.cluster.PeerMessage.Write;
 import io.chronik.registry.cluster.PeerMessage.WriteResult;
-import io.chronik.registry.store.Deadline;
+import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.replication.PartitionView;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +55,7 @@ public record PeerHandler(RegistryTopic topic, Peers peers, RegistryWriter write
 
     private PeerMessage read(Read request) {
         try {
-            return new Records(LeaderEpoch.current(topic, peers).read(request, Deadline.in(READ_MS)));
+            return new Records(LeaderEpoch.current(topic, peers).read(request, WaitDeadline.in(READ_MS)));
         } catch (RegistryUnavailableException unavailable) {
             return Rejected.of(unavailable);
         }

@@ -6,7 +6,7 @@ import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.protocol.extension.Extension.Reply;
 import io.chronik.registry.cluster.PeerMessage.Probe;
 import io.chronik.registry.cluster.PeerMessage.Standing;
-import io.chronik.registry.store.Deadline;
+import io.chronik.registry.store.WaitDeadline;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 public record Peers(int self, PeerNetwork network) {
 
     /// Completes with an empty response if the node is starting or runs a release without the registry.
-    CompletableFuture<Optional<PeerMessage>> send(int nodeId, Purpose purpose, PeerMessage request, Deadline deadline) {
+    CompletableFuture<Optional<PeerMessage>> send(int nodeId, Purpose purpose, PeerMessage request, WaitDeadline deadline) {
         return new PeerCall<>(PeerCodec.EXTENSION, purpose, Math.max(1, deadline.remainingMs()))
                 .exchange(network, nodeId, request)
                 .thenApply(Reply::checked);
@@ -26,7 +26,7 @@ public record Peers(int self, PeerNetwork network) {
 
     /// Blocks until each of `nodeIds`, other than this node, has reported its standing. Returns whether that is
     /// `expected` on all.
-    boolean allReport(Standing expected, List<Integer> nodeIds, Deadline deadline, BooleanSupplier canSucceed) {
+    boolean allReport(Standing expected, List<Integer> nodeIds, WaitDeadline deadline, BooleanSupplier canSucceed) {
         Map<Integer, CompletableFuture<Optional<PeerMessage>>> responses = new TreeMap<>();
         for (int nodeId : nodeIds) {
             if (nodeId != self) {

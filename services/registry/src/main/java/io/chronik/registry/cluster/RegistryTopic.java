@@ -11,7 +11,7 @@ import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.recovery.Losses;
 import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.registry.state.IdLosses;
-import io.chronik.registry.store.Deadline;
+import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.replication.ReplicaWriter;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class RegistryTopic {
     /// Blocks until the topic [is ready][#isReady()].
     ///
     /// @throws RegistryUnavailableException if it cannot be created, or an upgrade has not been finalized
-    public void create(Deadline deadline) {
+    public void create(WaitDeadline deadline) {
         ClusterImage image = metadata.image();
         if (MetadataVersions.finalized(image) < MetadataVersions.SCHEMA_REGISTRY) {
             throw new RegistryUnavailableException(

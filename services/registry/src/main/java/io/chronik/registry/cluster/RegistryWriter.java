@@ -8,7 +8,7 @@ import io.chronik.registry.cluster.PeerMessage.Write;
 import io.chronik.registry.cluster.PeerMessage.WriteResult;
 import io.chronik.registry.state.LogRecord;
 import io.chronik.registry.state.RegistryState;
-import io.chronik.registry.store.Deadline;
+import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.LocalCopy;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.registry.store.Snapshot;
@@ -46,7 +46,7 @@ public final class RegistryWriter implements AutoCloseable {
     /// @param after the state once `records` are applied
     public record Proposal(Decided result, List<LogRecord> records, RegistryState after) {}
 
-    private record Pending(Write write, Deadline deadline, CompletableFuture<WriteResult> result) {}
+    private record Pending(Write write, WaitDeadline deadline, CompletableFuture<WriteResult> result) {}
 
     private record Member(Pending pending, Decided decided) {}
 
@@ -72,7 +72,7 @@ public final class RegistryWriter implements AutoCloseable {
 
     /// Does not block. A request whose timeout passes while it waits is not decided.
     CompletableFuture<WriteResult> submit(Write write) {
-        Pending pending = new Pending(write, Deadline.in(write.timeoutMs()), new CompletableFuture<>());
+        Pending pending = new Pending(write, WaitDeadline.in(write.timeoutMs()), new CompletableFuture<>());
         if (thread.isShutdown()) {
             pending.result.complete(Rejected.of(RegistryUnavailableException.stopping()));
         } else if (waiting.offer(pending)) {
@@ -88,7 +88,7 @@ public final class RegistryWriter implements AutoCloseable {
         for (Pending first = waiting.poll(); first != null; first = waiting.poll()) {
             try {
                 LeaderEpoch leader = leadership.get();
-                Deadline deadline = first.deadline;
+                WaitDeadline deadline = first.deadline;
                 leader.awaitCommit(deadline);
                 runGroup(
                         leader,
@@ -107,15 +107,15 @@ public final class RegistryWriter implements AutoCloseable {
     private void runGroup(LeaderEpoch leader, Snapshot base, Pending first) {
         List<Member> group = new ArrayList<>();
         Snapshot at = base;
-        Deadline admission = Deadline.in(GROUP_MS);
+        WaitDeadline admission = WaitDeadline.in(GROUP_MS);
         for (Pending next = first; next != null; next = admission.hasPassed() ? null : waiting.poll()) {
             at = decideAndAppend(leader, at, next, group);
         }
         try {
             if (at.endOffset() == base.endOffset()) {
-                leader.confirm(Deadline.ofRequest());
+                leader.confirm(WaitDeadline.ofRequest());
             } else {
-                leader.awaitCommit(Deadline.ofRequest());
+                leader.awaitCommit(WaitDeadline.ofRequest());
                 copy.publish(base, at);
             }
             group.forEach(member -> member.pending.result.complete(member.decided));

@@ -3,7 +3,7 @@ package io.chronik.registry.service;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientSecurity;
 import io.chronik.base.MemoryPool;
-import io.chronik.registry.api.Decision;
+import io.chronik.registry.api.RegistryDecision;
 import io.chronik.registry.api.RegistryApi;
 import io.chronik.registry.cluster.PeerMessage.Decided;
 import io.chronik.registry.cluster.RegistryWriter.Proposal;
@@ -20,7 +20,7 @@ record AuthorizedApi(RegistryApi api, ClientSecurity security, MemoryPool memory
 
     Proposal decide(Caller caller, RegistryRequest request, RegistryState state) {
         SubjectPermissions permissions = new SubjectPermissions(security.permissionsOf(caller));
-        Decision decision = api.handle(request, state, losses.get(), permissions, System.currentTimeMillis());
+        RegistryDecision decision = api.handle(request, state, losses.get(), permissions, System.currentTimeMillis());
         RegistryResponse response = decision.response();
         if (decision.records().isEmpty()) {
             return new Proposal(new Decided(response, false, permissions.denialBehind(response)), List.of(), state);

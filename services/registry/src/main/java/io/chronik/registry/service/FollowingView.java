@@ -1,6 +1,6 @@
 package io.chronik.registry.service;
 
-import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.CachingSchemaParser;
 import io.chronik.registry.cluster.RegistryTopic;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.store.CatchUpLoop;
@@ -10,7 +10,7 @@ import io.chronik.registry.store.Snapshot;
 import java.util.concurrent.CompletableFuture;
 
 /// The [RegistryView] of a node, over its copy and the loop that keeps that copy current.
-record FollowingView(RegistryTopic topic, LocalCopy copy, CatchUpLoop loop, ParsedSchemas parsedSchemas)
+record FollowingView(RegistryTopic topic, LocalCopy copy, CatchUpLoop loop, CachingSchemaParser parsedSchemas)
         implements RegistryView {
 
     /// The copy of a deleted topic is never served, even before the loop has noticed the deletion.

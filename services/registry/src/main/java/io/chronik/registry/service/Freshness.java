@@ -1,7 +1,7 @@
 package io.chronik.registry.service;
 
 import io.chronik.registry.api.RegistryCall;
-import io.chronik.registry.api.Route;
+import io.chronik.registry.api.RegistryRoute;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.SubjectName;
 import io.chronik.schemas.protocol.RegistryRequest;
@@ -17,10 +17,10 @@ enum Freshness {
     CURRENT;
 
     static Freshness neededBy(RegistryCall call, RegistryRequest request, RegistryState copy) {
-        if (call.route() == Route.SCHEMA_BY_GUID) {
+        if (call.route() == RegistryRoute.SCHEMA_BY_GUID) {
             return AS_IT_IS;
         }
-        boolean isById = call.route() == Route.SCHEMA_BY_ID || call.route() == Route.TEXT_BY_ID;
+        boolean isById = call.route() == RegistryRoute.SCHEMA_BY_ID || call.route() == RegistryRoute.TEXT_BY_ID;
         String id = call.variables().getOrDefault("id", "");
         if (!isById
                 || !id.matches("[0-9]{1,9}")

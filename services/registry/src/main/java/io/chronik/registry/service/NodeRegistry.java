@@ -7,9 +7,9 @@ import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.registry.api.Identity;
-import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.CachingSchemaParser;
 import io.chronik.registry.api.RegistryApi;
-import io.chronik.registry.cluster.LeaderClient;
+import io.chronik.registry.cluster.RegistryLeaderClient;
 import io.chronik.registry.cluster.PeerHandler;
 import io.chronik.registry.cluster.Peers;
 import io.chronik.registry.cluster.RegistryTopic;
@@ -33,7 +33,7 @@ public final class NodeRegistry implements AutoCloseable {
     public NodeRegistry(ServiceCluster cluster) {
         NodeSettings settings = cluster.node().config().settings();
         MemoryPool memory = cluster.memory().pool(MemoryKind.SCHEMAS);
-        ParsedSchemas schemas = new ParsedSchemas(SchemaParser::parse);
+        CachingSchemaParser schemas = new CachingSchemaParser(SchemaParser::parse);
         Identity identity = new Identity(
                 cluster.metadata().clusterId(),
                 requireNonNullElse(getClass().getPackage().getImplementationVersion(), "unknown"));
@@ -47,7 +47,7 @@ public final class NodeRegistry implements AutoCloseable {
         writer = new RegistryWriter(
                 topic, peers, copy, (write, state) -> api.decide(write.caller(), write.request(), state));
         peerHandler = new PeerHandler(topic, peers, writer);
-        LeaderClient leader = new LeaderClient(topic, peers, peerHandler, copy);
+        RegistryLeaderClient leader = new RegistryLeaderClient(topic, peers, peerHandler, copy);
         view = new FollowingView(topic, copy, new CatchUpLoop(leader::catchUp), schemas);
         metrics = new RegistryMetrics(copy);
         service = new RegistryService(api, view, leader, parsers, metrics);

@@ -1,7 +1,7 @@
 package io.chronik.registry.service;
 
 import io.chronik.host.lane.FairQueue;
-import io.chronik.registry.store.Deadline;
+import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -35,7 +35,7 @@ final class ParserThreads implements AutoCloseable {
     /// Blocks until `work` is done.
     ///
     /// @throws RegistryUnavailableException if too much work waits, or `deadline` passes
-    <T> T run(Object client, Callable<T> work, Deadline deadline) {
+    <T> T run(Object client, Callable<T> work, WaitDeadline deadline) {
         FairQueue.Turn turn = queue.enter(client);
         if (!turn.await(deadline.remainingMs())) {
             queue.leave(turn);

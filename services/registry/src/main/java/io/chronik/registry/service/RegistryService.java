@@ -7,14 +7,14 @@ import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.registry.api.Access;
 import io.chronik.registry.api.RegistryCall;
-import io.chronik.registry.api.Route;
+import io.chronik.registry.api.RegistryRoute;
 import io.chronik.registry.api.Routes;
-import io.chronik.registry.cluster.LeaderClient;
+import io.chronik.registry.cluster.RegistryLeaderClient;
 import io.chronik.registry.cluster.PeerMessage.Decided;
 import io.chronik.registry.cluster.PeerMessage.Unknown;
 import io.chronik.registry.cluster.PeerMessage.WriteResult;
 import io.chronik.registry.state.RegistryState;
-import io.chronik.registry.store.Deadline;
+import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.registry.store.RegistryView;
 import io.chronik.schemas.protocol.RegistryRequest;
@@ -46,13 +46,13 @@ public final class RegistryService {
 
     private final AuthorizedApi api;
     private final RegistryView view;
-    private final LeaderClient leader;
+    private final RegistryLeaderClient leader;
     private final ParserThreads parsers;
     private final RegistryMetrics metrics;
     private final RateLimitedLogger failures = new RateLimitedLogger(LOG, Level.ERROR);
 
     RegistryService(
-            AuthorizedApi api, RegistryView view, LeaderClient leader, ParserThreads parsers, RegistryMetrics metrics) {
+            AuthorizedApi api, RegistryView view, RegistryLeaderClient leader, ParserThreads parsers, RegistryMetrics metrics) {
         this.api = api;
         this.view = view;
         this.leader = leader;
@@ -88,7 +88,7 @@ public final class RegistryService {
 
     private RegistryResponse serve(@Nullable RegistryCall call, RegistryRequest request, Caller caller) {
         Decided decided;
-        if (call == null || call.route().scope() == Route.Scope.NONE) {
+        if (call == null || call.route().scope() == RegistryRoute.Scope.NONE) {
             decided = api.decide(caller, request, RegistryState.EMPTY).result();
         } else {
             decided = call.route().writes() ? write(request, caller) : read(call, request, caller);
@@ -115,7 +115,7 @@ public final class RegistryService {
     }
 
     private Decided write(RegistryRequest request, Caller caller) {
-        Deadline deadline = Deadline.ofRequest();
+        WaitDeadline deadline = WaitDeadline.ofRequest();
         boolean isDeletion = request.method().equals("DELETE");
         if (!leader.topic().isReady()) {
             // Only a request that is valid and authorized creates the topic.
@@ -164,7 +164,7 @@ public final class RegistryService {
     }
 
     private RegistryState catchUp(long timeoutMs) {
-        return Deadline.in(timeoutMs).await(view.catchUp(), "catching up with its leader");
+        return WaitDeadline.in(timeoutMs).await(view.catchUp(), "catching up with its leader");
     }
 
     private Decided evaluate(RegistryRequest request, Caller caller, RegistryState state) {
@@ -174,7 +174,7 @@ public final class RegistryService {
                 ? parsers.run(
                         List.of(caller.principal(), caller.address()),
                         () -> api.decide(caller, request, state).result(),
-                        Deadline.ofRequest())
+                        WaitDeadline.ofRequest())
                 : api.decide(caller, request, state).result();
     }
 }

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The meaning of one record: the new value of one key. Null, or an empty config, removes the key.
 public sealed interface Change {
-    record SetSchema(SchemaId id, @Nullable Schema schema) implements Change {}
+    record SetSchema(ContextualId id, @Nullable Schema schema) implements Change {}
 
     record SetVersion(
             SubjectName subject, int number, @Nullable Version version) implements Change {}

@@ -37,14 +37,14 @@ public final class ChangeCodec {
     private static final byte MODE = 4;
     private static final byte LAST_ID = 5;
 
-    private static final Set<ConfigKey> OPTIONAL_KEYS = Set.of(ConfigKey.VALIDATE_NEW_SCHEMAS);
+    private static final Set<RegistrySetting> OPTIONAL_KEYS = Set.of(RegistrySetting.VALIDATE_NEW_SCHEMAS);
     private static final String OPTIONAL_MARK = "\0";
 
     private ChangeCodec() {}
 
     public static LogRecord encode(Change change) {
         return switch (change) {
-            case Change.SetSchema(SchemaId id, Schema schema) ->
+            case Change.SetSchema(ContextualId id, Schema schema) ->
                 new LogRecord(
                         key(SCHEMA, id.context()).int32(id.id()).toBytes(), schema == null ? null : encode(schema));
             case Change.SetVersion(SubjectName subject, int number, Version version) ->
@@ -62,9 +62,9 @@ public final class ChangeCodec {
 
     /// @throws UnreadableRecordException if the record is corrupt or has a newer format
     static Change decode(LogRecord record) {
-        FieldReader key = new FieldReader(record.key());
+        BinaryFieldReader key = new BinaryFieldReader(record.key());
         byte[] bytes = record.value();
-        FieldReader value = bytes == null ? null : new FieldReader(bytes);
+        BinaryFieldReader value = bytes == null ? null : new BinaryFieldReader(bytes);
         if (value != null) {
             byte format = value.int8();
             if (format != FORMAT) throw unknown("format " + format);
@@ -75,11 +75,11 @@ public final class ChangeCodec {
         return change;
     }
 
-    private static Change decode(FieldReader key, @Nullable FieldReader value) {
+    private static Change decode(BinaryFieldReader key, @Nullable BinaryFieldReader value) {
         byte type = key.int8();
         return switch (type) {
             case SCHEMA -> {
-                SchemaId id = new SchemaId(context(key), key.int32());
+                ContextualId id = new ContextualId(context(key), key.int32());
                 yield new Change.SetSchema(id, value == null ? null : schema(id, value));
             }
             case VERSION -> {
@@ -97,21 +97,21 @@ public final class ChangeCodec {
         };
     }
 
-    private static FieldWriter key(byte type, String context) {
-        return new FieldWriter().int8(type).string(context);
+    private static BinaryFieldWriter key(byte type, String context) {
+        return new BinaryFieldWriter().int8(type).string(context);
     }
 
-    private static FieldWriter key(byte type, SubjectName subject) {
+    private static BinaryFieldWriter key(byte type, SubjectName subject) {
         return key(type, subject.context()).string(subject.name());
     }
 
-    private static FieldWriter value() {
-        return new FieldWriter().int8(FORMAT);
+    private static BinaryFieldWriter value() {
+        return new BinaryFieldWriter().int8(FORMAT);
     }
 
     private static byte[] encode(Schema schema) {
         SchemaContent content = schema.content();
-        FieldWriter out = value().guid(schema.guid()).guid(schema.fingerprint());
+        BinaryFieldWriter out = value().guid(schema.guid()).guid(schema.fingerprint());
         out.string(content.type().name())
                 .string(content.text())
                 .int32(content.references().size());
@@ -130,31 +130,31 @@ public final class ChangeCodec {
     }
 
     private static byte[] encode(Config config) {
-        List<Map.Entry<ConfigKey, String>> entries = new ArrayList<>();
+        List<Map.Entry<RegistrySetting, String>> entries = new ArrayList<>();
         config.values().forEach((key, value) -> {
             if (OPTIONAL_KEYS.contains(key)) {
-                entries.addFirst(Map.entry(ConfigKey.ALIAS, ""));
-                entries.addFirst(Map.entry(ConfigKey.ALIAS, OPTIONAL_MARK + key.name() + "=" + value));
+                entries.addFirst(Map.entry(RegistrySetting.ALIAS, ""));
+                entries.addFirst(Map.entry(RegistrySetting.ALIAS, OPTIONAL_MARK + key.name() + "=" + value));
             } else {
                 entries.add(Map.entry(key, value));
             }
         });
-        FieldWriter out = value().int32(entries.size());
+        BinaryFieldWriter out = value().int32(entries.size());
         entries.forEach(entry -> out.string(entry.getKey().name()).string(entry.getValue()));
         return out.toBytes();
     }
 
     /// Shares the default context's string, which nearly every record has.
-    private static String context(FieldReader key) {
+    private static String context(BinaryFieldReader key) {
         String context = key.string();
         return context.equals(SubjectName.DEFAULT_CONTEXT) ? SubjectName.DEFAULT_CONTEXT : context;
     }
 
-    private static SubjectName subject(FieldReader key) {
+    private static SubjectName subject(BinaryFieldReader key) {
         return new SubjectName(context(key), key.string());
     }
 
-    private static Schema schema(SchemaId id, FieldReader in) {
+    private static Schema schema(ContextualId id, BinaryFieldReader in) {
         UUID guid = in.guid();
         UUID fingerprint = in.guid();
         SchemaType type = constant(SchemaType.class, in.string());
@@ -167,19 +167,19 @@ public final class ChangeCodec {
         return new Schema(id.context(), id.id(), guid, fingerprint.equals(guid) ? guid : fingerprint, content);
     }
 
-    private static Version version(int number, FieldReader in) {
+    private static Version version(int number, BinaryFieldReader in) {
         return new Version(number, in.int32(), in.guid(), in.int64(), in.int8() != 0);
     }
 
-    private static Config config(FieldReader in) {
-        Map<ConfigKey, String> values = new EnumMap<>(ConfigKey.class);
+    private static Config config(BinaryFieldReader in) {
+        Map<RegistrySetting, String> values = new EnumMap<>(RegistrySetting.class);
         for (int left = in.int32(); left > 0; left--) {
-            ConfigKey key = constant(ConfigKey.class, in.string());
+            RegistrySetting key = constant(RegistrySetting.class, in.string());
             String value = in.string();
             values.put(key, value);
-            for (ConfigKey optional : OPTIONAL_KEYS) {
+            for (RegistrySetting optional : OPTIONAL_KEYS) {
                 String prefix = OPTIONAL_MARK + optional.name() + "=";
-                if (key == ConfigKey.ALIAS && value.startsWith(prefix))
+                if (key == RegistrySetting.ALIAS && value.startsWith(prefix))
                     values.put(optional, value.substring(prefix.length()));
             }
         }

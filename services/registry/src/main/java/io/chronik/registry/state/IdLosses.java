@@ -35,7 +35,7 @@ public record IdLosses(int count, int uncleanEpoch, long branchedMs) {
     public List<Change> assign(RegistryState state, String context, int id) {
         Change last = new Change.SetLastId(context, id);
         if (new IdLosses(count, uncleanEpoch, 0).equals(handled(state, context))) return List.of(last);
-        Config mark = new Config(Map.of(ConfigKey.ALIAS, count + " " + uncleanEpoch));
+        Config mark = new Config(Map.of(RegistrySetting.ALIAS, count + " " + uncleanEpoch));
         return List.of(last, new Change.SetConfig(subjectOf(context), mark));
     }
 
@@ -45,7 +45,7 @@ public record IdLosses(int count, int uncleanEpoch, long branchedMs) {
 
     private static IdLosses handled(RegistryState state, String context) {
         String[] parts =
-                state.subject(subjectOf(context)).config().get(ConfigKey.ALIAS).split(" ", -1);
+                state.subject(subjectOf(context)).config().get(RegistrySetting.ALIAS).split(" ", -1);
         return parts.length == 2 ? new IdLosses(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), 0) : NONE;
     }
 

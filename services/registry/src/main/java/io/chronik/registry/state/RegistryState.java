@@ -42,7 +42,7 @@ public final class RegistryState {
 
     /// The subject that a name stands for: its alias, or else itself. An alias of an alias is not followed.
     public SubjectName resolveAlias(SubjectName name) {
-        String alias = subject(name).config().get(ConfigKey.ALIAS);
+        String alias = subject(name).config().get(RegistrySetting.ALIAS);
         return alias.isEmpty() ? name : SubjectName.parse(alias, name.context());
     }
 
@@ -83,7 +83,7 @@ public final class RegistryState {
     }
 
     public @Nullable Schema schema(String context, int id) {
-        return tables.schemas().get(new SchemaId(context, id));
+        return tables.schemas().get(new ContextualId(context, id));
     }
 
     /// The first of [#schemas(UUID)].
@@ -98,7 +98,7 @@ public final class RegistryState {
 
     /// The schemas that have the hash as their GUID or as their fingerprint.
     public Stream<Schema> schemasByHash(UUID hash) {
-        return Link.targets(tables.byHash(), hash).map(tables.schemas()::get);
+        return IndexLink.targets(tables.byHash(), hash).map(tables.schemas()::get);
     }
 
     /// The schema of a version, even of a soft-deleted one.
@@ -111,21 +111,21 @@ public final class RegistryState {
     }
 
     /// The versions that have a schema, in order.
-    public Stream<SubjectVersion> users(SchemaId id, boolean includeDeleted) {
-        return Link.targets(tables.users(), id)
+    public Stream<SubjectVersion> users(ContextualId id, boolean includeDeleted) {
+        return IndexLink.targets(tables.users(), id)
                 .filter(user -> includeDeleted || !version(user).orElseThrow().deleted());
     }
 
     /// The schemas that refer directly to a version, in order.
-    public Stream<SchemaId> referrers(SubjectVersion target) {
-        return Link.targets(tables.referrers(), target);
+    public Stream<ContextualId> referrers(SubjectVersion target) {
+        return IndexLink.targets(tables.referrers(), target);
     }
 
     /// The highest id that the context has ever had, or 0.
     public int lastId(String context) {
         int last = Objects.requireNonNullElse(tables.lastIds().get(context), 0);
         // A skip of damaged records can take the last id, and leave its schemas.
-        SchemaId highest = tables.schemas().floorKey(new SchemaId(context, Integer.MAX_VALUE));
+        ContextualId highest = tables.schemas().floorKey(new ContextualId(context, Integer.MAX_VALUE));
         return highest != null && highest.context().equals(context) ? Math.max(last, highest.id()) : last;
     }
 

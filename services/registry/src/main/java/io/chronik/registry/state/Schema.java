@@ -7,7 +7,7 @@ import java.util.UUID;
 /// @param fingerprint the GUID of the content with its canonical text, by which an equal schema is found. It differs
 ///     from `guid` only for an imported schema, which keeps the text and the GUID of its source.
 public record Schema(String context, int id, UUID guid, UUID fingerprint, SchemaContent content) {
-    public SchemaId key() {
-        return new SchemaId(context, id);
+    public ContextualId key() {
+        return new ContextualId(context, id);
     }
 }

@@ -15,7 +15,7 @@ import org.pcollections.TreePSet;
 /// but takes much less time and garbage, because the indexes are built once at the end. Used by one thread.
 public final class StateLoader {
     private final Map<SubjectName, Subject> subjects = new HashMap<>();
-    private final SortedMap<SchemaId, Schema> schemas = new TreeMap<>();
+    private final SortedMap<ContextualId, Schema> schemas = new TreeMap<>();
     private final SortedMap<String, Integer> lastIds = new TreeMap<>();
 
     /// @throws UnreadableRecordException if a record is corrupt or has a newer format
@@ -25,13 +25,13 @@ public final class StateLoader {
 
     public RegistryState build() {
         if (subjects.isEmpty() && schemas.isEmpty() && lastIds.isEmpty()) return RegistryState.EMPTY;
-        TreeSet<Link<UUID, SchemaId>> byHash = new TreeSet<>();
-        TreeSet<Link<SubjectVersion, SchemaId>> referrers = new TreeSet<>();
+        TreeSet<IndexLink<UUID, ContextualId>> byHash = new TreeSet<>();
+        TreeSet<IndexLink<SubjectVersion, ContextualId>> referrers = new TreeSet<>();
         schemas.forEach((id, schema) -> {
             byHash.addAll(Tables.hashLinks(id, schema));
             referrers.addAll(Tables.referrerLinks(id, schema));
         });
-        TreeSet<Link<SchemaId, SubjectVersion>> users = new TreeSet<>();
+        TreeSet<IndexLink<ContextualId, SubjectVersion>> users = new TreeSet<>();
         subjects.forEach(
                 (name, subject) -> subject.versions().forEach(version -> users.add(Tables.userLink(name, version))));
         return new RegistryState(new Tables(
@@ -47,7 +47,7 @@ public final class StateLoader {
 
     private void add(Change change) {
         switch (change) {
-            case Change.SetSchema(SchemaId id, Schema schema) -> {
+            case Change.SetSchema(ContextualId id, Schema schema) -> {
                 if (schema == null) schemas.remove(id);
                 else schemas.put(id, schema);
             }

@@ -19,7 +19,7 @@ import org.apache.kafka.common.utils.Utils;
 public final class StoredSchemaVersions implements SchemaTopicFormat {
     @Override
     public List<SchemaVersion> versions(Map<ByteBuffer, ByteBuffer> state) {
-        Map<SchemaId, Schema> schemas = new HashMap<>();
+        Map<ContextualId, Schema> schemas = new HashMap<>();
         List<Change.SetVersion> changes = new ArrayList<>();
         state.forEach((key, value) -> {
             Change change = decode(key, value);
@@ -30,7 +30,7 @@ public final class StoredSchemaVersions implements SchemaTopicFormat {
         List<SchemaVersion> versions = new ArrayList<>();
         for (Change.SetVersion set : changes) {
             Version version = requireNonNull(set.version());
-            Schema schema = schemas.get(new SchemaId(set.subject().context(), version.id()));
+            Schema schema = schemas.get(new ContextualId(set.subject().context(), version.id()));
             if (schema == null) continue;
             versions.add(new SchemaVersion(
                     set.subject().qualified(),
@@ -58,10 +58,10 @@ public final class StoredSchemaVersions implements SchemaTopicFormat {
         Map<String, String> aliases = new HashMap<>();
         state.forEach((key, value) -> {
             if (decode(key, value) instanceof Change.SetConfig(SubjectName subject, Config config)
-                    && !config.get(ConfigKey.ALIAS).isEmpty())
+                    && !config.get(RegistrySetting.ALIAS).isEmpty())
                 aliases.put(
                         subject.qualified(),
-                        SubjectName.parse(config.get(ConfigKey.ALIAS), subject.context())
+                        SubjectName.parse(config.get(RegistrySetting.ALIAS), subject.context())
                                 .qualified());
         });
         return aliases;

@@ -14,11 +14,11 @@ import org.pcollections.TreePSet;
 /// @param referrers the schemas that refer to a version
 record Tables(
         TreePMap<SubjectName, Subject> subjects,
-        TreePMap<SchemaId, Schema> schemas,
+        TreePMap<ContextualId, Schema> schemas,
         TreePMap<String, Integer> lastIds,
-        TreePSet<Link<UUID, SchemaId>> byHash,
-        TreePSet<Link<SchemaId, SubjectVersion>> users,
-        TreePSet<Link<SubjectVersion, SchemaId>> referrers,
+        TreePSet<IndexLink<UUID, ContextualId>> byHash,
+        TreePSet<IndexLink<ContextualId, SubjectVersion>> users,
+        TreePSet<IndexLink<SubjectVersion, ContextualId>> referrers,
         int liveSubjectCount,
         long estimatedBytes) {
 
@@ -32,22 +32,22 @@ record Tables(
             0,
             0);
 
-    static List<Link<UUID, SchemaId>> hashLinks(SchemaId id, Schema schema) {
-        Link<UUID, SchemaId> byGuid = new Link<>(schema.guid(), id);
+    static List<IndexLink<UUID, ContextualId>> hashLinks(ContextualId id, Schema schema) {
+        IndexLink<UUID, ContextualId> byGuid = new IndexLink<>(schema.guid(), id);
         return schema.fingerprint().equals(schema.guid())
                 ? List.of(byGuid)
-                : List.of(byGuid, new Link<>(schema.fingerprint(), id));
+                : List.of(byGuid, new IndexLink<>(schema.fingerprint(), id));
     }
 
-    static List<Link<SubjectVersion, SchemaId>> referrerLinks(SchemaId id, Schema schema) {
-        List<Link<SubjectVersion, SchemaId>> links = new ArrayList<>();
+    static List<IndexLink<SubjectVersion, ContextualId>> referrerLinks(ContextualId id, Schema schema) {
+        List<IndexLink<SubjectVersion, ContextualId>> links = new ArrayList<>();
         for (SchemaReference reference : schema.content().references()) {
-            links.add(new Link<>(SubjectVersion.of(reference, id.context()), id));
+            links.add(new IndexLink<>(SubjectVersion.of(reference, id.context()), id));
         }
         return links;
     }
 
-    static Link<SchemaId, SubjectVersion> userLink(SubjectName name, Version version) {
-        return new Link<>(new SchemaId(name.context(), version.id()), new SubjectVersion(name, version.number()));
+    static IndexLink<ContextualId, SubjectVersion> userLink(SubjectName name, Version version) {
+        return new IndexLink<>(new ContextualId(name.context(), version.id()), new SubjectVersion(name, version.number()));
     }
 }

@@ -11,11 +11,11 @@ import org.pcollections.TreePSet;
 /// value contributed and puts in what the new one does, so no change depends on another key.
 final class TablesBuilder {
     private TreePMap<SubjectName, Subject> subjects;
-    private TreePMap<SchemaId, Schema> schemas;
+    private TreePMap<ContextualId, Schema> schemas;
     private TreePMap<String, Integer> lastIds;
-    private TreePSet<Link<UUID, SchemaId>> byHash;
-    private TreePSet<Link<SchemaId, SubjectVersion>> users;
-    private TreePSet<Link<SubjectVersion, SchemaId>> referrers;
+    private TreePSet<IndexLink<UUID, ContextualId>> byHash;
+    private TreePSet<IndexLink<ContextualId, SubjectVersion>> users;
+    private TreePSet<IndexLink<SubjectVersion, ContextualId>> referrers;
     private int liveSubjectCount;
     private long estimatedBytes;
 
@@ -32,7 +32,7 @@ final class TablesBuilder {
 
     void apply(Change change) {
         switch (change) {
-            case Change.SetSchema(SchemaId id, Schema schema) -> setSchema(id, schema);
+            case Change.SetSchema(ContextualId id, Schema schema) -> setSchema(id, schema);
             case Change.SetVersion(SubjectName name, int number, Version version) -> setVersion(name, number, version);
             case Change.SetConfig(SubjectName name, Config config) -> {
                 Subject old = subject(name);
@@ -53,7 +53,7 @@ final class TablesBuilder {
         return new Tables(subjects, schemas, lastIds, byHash, users, referrers, liveSubjectCount, estimatedBytes);
     }
 
-    private void setSchema(SchemaId id, @Nullable Schema schema) {
+    private void setSchema(ContextualId id, @Nullable Schema schema) {
         Schema old = schemas.get(id);
         if (old != null) {
             schemas = schemas.minus(id);

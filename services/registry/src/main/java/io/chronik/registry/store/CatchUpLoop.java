@@ -25,7 +25,7 @@ public final class CatchUpLoop implements AutoCloseable {
         RegistryState run(boolean confirms);
     }
 
-    private record Waiters(CompletableFuture<RegistryState> result, Deadline deadline) {}
+    private record Waiters(CompletableFuture<RegistryState> result, WaitDeadline deadline) {}
 
     private final Attempt attempt;
     private final RateLimitedLogger failures = new RateLimitedLogger(LOG, Level.ERROR);
@@ -61,7 +61,7 @@ public final class CatchUpLoop implements AutoCloseable {
         }
         start();
         if (next == null) {
-            next = new Waiters(new CompletableFuture<>(), Deadline.ofRequest());
+            next = new Waiters(new CompletableFuture<>(), WaitDeadline.ofRequest());
             notifyAll();
         }
         return next.result.copy();

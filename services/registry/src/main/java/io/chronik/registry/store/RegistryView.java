@@ -1,6 +1,6 @@
 package io.chronik.registry.store;
 
-import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.CachingSchemaParser;
 import io.chronik.registry.state.RegistryState;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,5 +18,5 @@ public interface RegistryView {
     CompletableFuture<RegistryState> catchUp();
 
     /// The cache that the REST API uses too.
-    ParsedSchemas parsedSchemas();
+    CachingSchemaParser parsedSchemas();
 }

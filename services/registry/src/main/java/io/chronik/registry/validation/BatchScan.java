@@ -8,7 +8,7 @@ import io.chronik.log.batch.RecordReader;
 import io.chronik.log.batch.RecordReader.UnreadableBatchException;
 import io.chronik.metadata.config.SchemaValidationConfig;
 import io.chronik.metadata.config.SchemaValidationConfig.Level;
-import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.CachingSchemaParser;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.validation.FieldCheck.Requirement;
 import io.chronik.schemas.wire.WireFormat;
@@ -50,10 +50,10 @@ final class BatchScan {
 
     private final Requirement keys;
     private final Requirement values;
-    private final ParsedSchemas parsedSchemas;
+    private final CachingSchemaParser parsedSchemas;
     private final boolean readsPayloads;
 
-    BatchScan(SchemaValidationConfig config, ParsedSchemas parsedSchemas) {
+    BatchScan(SchemaValidationConfig config, CachingSchemaParser parsedSchemas) {
         this.keys = Requirement.of(config.key());
         this.values = Requirement.of(config.value());
         this.parsedSchemas = parsedSchemas;

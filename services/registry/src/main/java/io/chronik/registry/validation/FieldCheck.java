@@ -4,7 +4,7 @@ import io.chronik.base.SchemaBinding.Strategy;
 import io.chronik.log.batch.RecordReader.Field;
 import io.chronik.metadata.config.SchemaValidationConfig.Level;
 import io.chronik.metadata.config.SchemaValidationConfig.Rule;
-import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.CachingSchemaParser;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
 import io.chronik.registry.state.Subject;
@@ -66,7 +66,7 @@ final class FieldCheck {
 
     private final Requirement required;
     private final RegistryState state;
-    private final ParsedSchemas parsedSchemas;
+    private final CachingSchemaParser parsedSchemas;
     private final Violation noSchemaId;
 
     /// An id in a prefix that is valid whatever follows it.
@@ -74,7 +74,7 @@ final class FieldCheck {
 
     private @Nullable KnownSchema last;
 
-    FieldCheck(Requirement required, RegistryState state, ParsedSchemas parsedSchemas) {
+    FieldCheck(Requirement required, RegistryState state, CachingSchemaParser parsedSchemas) {
         this.required = required;
         this.state = state;
         this.parsedSchemas = parsedSchemas;

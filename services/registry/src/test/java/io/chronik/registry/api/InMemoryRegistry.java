@@ -38,21 +38,21 @@ final class InMemoryRegistry {
     }
 
     InMemoryRegistry(SchemaParsing parser, CompatibilityLevel defaultLevel) {
-        api = new RegistryApi(new ParsedSchemas(parser), new Identity("cluster-1", "1.2.3"), defaultLevel);
+        api = new RegistryApi(new CachingSchemaParser(parser), new Identity("cluster-1", "1.2.3"), defaultLevel);
     }
 
     /// @param target a path with its query, percent-encoded where it has to be
     RegistryResponse send(String method, String target, String body) {
-        Decision decision = decide(method, target, body);
+        RegistryDecision decision = decide(method, target, body);
         log.addAll(decision.records());
         state = state.apply(decision.records());
         return decision.response();
     }
 
     /// Leaves the state as it is.
-    Decision decide(String method, String target, String body) {
+    RegistryDecision decide(String method, String target, String body) {
         RegistryRequest request = request(method, target).withBody(body);
-        Decision decision = api.handle(request, state, losses, permissions, NOW_MS);
+        RegistryDecision decision = api.handle(request, state, losses, permissions, NOW_MS);
         if (!decision.records().isEmpty()) {
             assertThat(decision.response().isOk()).isTrue();
             assertThat(Routes.match(request).orElseThrow().route().writes()).isTrue();

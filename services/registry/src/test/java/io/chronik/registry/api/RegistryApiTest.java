@@ -24,8 +24,8 @@ class RegistryApiTest {
     @Test
     void everyRouteThatNamesASubjectOrTheRegistryNeedsAPermission() {
         registry.allowOnly(Set.of());
-        for (Route route : Routes.all()) {
-            boolean isChecked = route.scope() == Route.Scope.SUBJECT || route.scope() == Route.Scope.GLOBAL;
+        for (RegistryRoute route : Routes.all()) {
+            boolean isChecked = route.scope() == RegistryRoute.Scope.SUBJECT || route.scope() == RegistryRoute.Scope.GLOBAL;
             int status = registry.send(route.method(), route.pattern().replaceAll("\\{\\w+}", "1"), "{}")
                     .status();
             assertThat(status == 403).as("%s is denied", route).isEqualTo(isChecked);
@@ -34,7 +34,7 @@ class RegistryApiTest {
 
     @Test
     void everyRouteIsFoundByItsPatternAndDescribesItsParameters() {
-        for (Route route : Routes.all()) {
+        for (RegistryRoute route : Routes.all()) {
             RegistryRequest request = RegistryRequest.of(
                     route.method(), route.pattern().substring(1).split("/"));
             assertThat(Routes.match(request).map(RegistryCall::route)).contains(route);
@@ -60,7 +60,7 @@ class RegistryApiTest {
         writes.forEach(write -> registry.send(write.get(0), write.get(1), write.get(2)));
 
         // When
-        List<Decision> repeated = writes.stream()
+        List<RegistryDecision> repeated = writes.stream()
                 .map(write -> registry.decide(write.get(0), write.get(1), write.get(2)))
                 .toList();
 

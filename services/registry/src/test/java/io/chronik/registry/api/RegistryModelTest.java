@@ -9,7 +9,7 @@ import io.chronik.registry.state.LogRecord;
 import io.chronik.registry.state.Mode;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
-import io.chronik.registry.state.SchemaId;
+import io.chronik.registry.state.ContextualId;
 import io.chronik.registry.state.StateLoader;
 import io.chronik.registry.state.Subject;
 import io.chronik.registry.state.SubjectName;
@@ -42,7 +42,7 @@ class RegistryModelTest {
     private final InMemoryRegistry registry = new InMemoryRegistry(SchemaParser::parse, CompatibilityLevel.NONE);
 
     /// Every id that a response has had, with its schema's GUID.
-    private final Map<SchemaId, String> issued = new HashMap<>();
+    private final Map<ContextualId, String> issued = new HashMap<>();
 
     static IntStream seeds() {
         return IntStream.range(0, 10 * Integer.getInteger("test.scale", 1));
@@ -83,7 +83,7 @@ class RegistryModelTest {
             assertThat(loaded).isEqualTo(registry.state());
             assertThat(followed).isEqualTo(registry.state());
             assertThat(loader.build()).isEqualTo(registry.state());
-            for (SchemaId id : issued.keySet())
+            for (ContextualId id : issued.keySet())
                 assertThat(loaded.lastId(id.context())).isGreaterThanOrEqualTo(id.id());
         }
     }
@@ -94,7 +94,7 @@ class RegistryModelTest {
         // Given
         Random random = new Random(seed);
         for (int step = 0; step < STEPS; step++) sendRandomRequest(random);
-        RegistryApi api = new RegistryApi(new ParsedSchemas(SchemaParser::parse), new Identity("cluster-1", "1"));
+        RegistryApi api = new RegistryApi(new CachingSchemaParser(SchemaParser::parse), new Identity("cluster-1", "1"));
         List<RegistryRequest> reads = List.of(
                 RegistryRequest.of("GET", "schemas").withParameter("deleted", "true"),
                 RegistryRequest.of("GET", "subjects", "a", "versions", "latest").withParameter("format", "resolved"),
@@ -145,7 +145,7 @@ class RegistryModelTest {
                     .put("version", 1);
         }
         if (registry.state().effectiveMode(subject) == Mode.IMPORT) {
-            SchemaId id = new SchemaId(subject.context(), 1 + random.nextInt(60));
+            ContextualId id = new ContextualId(subject.context(), 1 + random.nextInt(60));
             // An import chooses its ids, and may bring one back that was deleted permanently.
             if (issued.containsKey(id) && registry.state().schema(id.context(), id.id()) == null) return;
             body.put("id", id.id()).put("version", random.nextInt(6)).put("deleted", random.nextInt(4) == 0);
@@ -155,7 +155,7 @@ class RegistryModelTest {
         if (!response.isOk()) return;
 
         JsonNode json = InMemoryRegistry.json(response);
-        SchemaId id = new SchemaId(subject.context(), json.path("id").asInt());
+        ContextualId id = new ContextualId(subject.context(), json.path("id").asInt());
         String guid = json.path("guid").asText();
         String earlier = issued.put(id, guid);
         if (earlier != null) {
@@ -172,7 +172,7 @@ class RegistryModelTest {
     }
 
     private static void assertEveryVersionResolves(RegistryState state) throws InvalidSchemaException {
-        Set<SchemaId> used = new HashSet<>();
+        Set<ContextualId> used = new HashSet<>();
         for (Map.Entry<SubjectName, Subject> entry : state.subjects().toList()) {
             for (Version version : entry.getValue().versions()) {
                 Schema schema = state.schemaOf(new SubjectVersion(entry.getKey(), version.number()))

@@ -3,7 +3,7 @@ package io.chronik.registry.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.registry.api.Identity;
-import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.CachingSchemaParser;
 import io.chronik.registry.api.Permissions;
 import io.chronik.registry.api.RegistryApi;
 import io.chronik.registry.api.Routes;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FreshnessTest {
     private final RegistryApi api =
-            new RegistryApi(new ParsedSchemas(SchemaParser::parse), new Identity("cluster", "1"));
+            new RegistryApi(new CachingSchemaParser(SchemaParser::parse), new Identity("cluster", "1"));
 
     /// Id 1 is `orders` in the default context and `users` in `.staging`.
     @ParameterizedTest

@@ -3,7 +3,7 @@ package io.chronik.registry.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.registry.store.Deadline;
+import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +34,7 @@ class ParserThreadsTest {
 
     private String request(ParserThreads parsers) {
         try {
-            return parsers.run("client", parsed::join, Deadline.in(3_600_000));
+            return parsers.run("client", parsed::join, WaitDeadline.in(3_600_000));
         } catch (RegistryUnavailableException e) {
             return e.toString();
         }

@@ -55,14 +55,14 @@ class ChangeCodecTest {
     void anOptionalConfigKeyIsStoredSoThatNodesWithoutItSkipIt() {
         // Given
         Change change = new Change.SetConfig(
-                SUBJECT, new Config(Map.of(ConfigKey.VALIDATE_NEW_SCHEMAS, "false", ConfigKey.ALIAS, "other")));
+                SUBJECT, new Config(Map.of(RegistrySetting.VALIDATE_NEW_SCHEMAS, "false", RegistrySetting.ALIAS, "other")));
 
         // When
         LogRecord record = ChangeCodec.encode(change);
 
         // Then
         assertThat(ChangeCodec.decode(record)).isEqualTo(change);
-        FieldReader in = new FieldReader(Objects.requireNonNull(record.value()));
+        BinaryFieldReader in = new BinaryFieldReader(Objects.requireNonNull(record.value()));
         assertThat(in.int8()).isEqualTo((byte) 1);
         List<String> entries = new ArrayList<>();
         for (int left = in.int32(); left > 0; left--) entries.add(in.string() + ":" + in.string());
@@ -110,7 +110,7 @@ class ChangeCodecTest {
     }
 
     private static List<Change> samples() {
-        SchemaId id = new SchemaId(".test", 258);
+        ContextualId id = new ContextualId(".test", 258);
         List<Change> changes = new ArrayList<>(List.of(
                 new Change.SetLastId(".", Integer.MAX_VALUE),
                 new Change.SetSchema(id, new Schema(".test", 258, GUID, new UUID(1, 2), CONTENT)),
@@ -119,7 +119,7 @@ class ChangeCodecTest {
                 new Change.SetVersion(SUBJECT, 7, null),
                 new Change.SetConfig(
                         SubjectName.GLOBAL,
-                        new Config(EnumSet.range(ConfigKey.COMPATIBILITY_LEVEL, ConfigKey.OVERRIDE_RULE_SET).stream()
+                        new Config(EnumSet.range(RegistrySetting.COMPATIBILITY_LEVEL, RegistrySetting.OVERRIDE_RULE_SET).stream()
                                 .collect(Collectors.toMap(key -> key, key -> "v")))),
                 new Change.SetConfig(SUBJECT, Config.EMPTY),
                 new Change.SetMode(SUBJECT, null)));

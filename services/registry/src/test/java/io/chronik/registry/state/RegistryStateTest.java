@@ -35,7 +35,7 @@ class RegistryStateTest {
 
         // When
         RegistryState after = before.apply(
-                records(new Change.SetVersion(ORDERS, 1, null), new Change.SetSchema(new SchemaId(".", 1), null)));
+                records(new Change.SetVersion(ORDERS, 1, null), new Change.SetSchema(new ContextualId(".", 1), null)));
 
         // Then
         assertThat(before.subject(ORDERS).hasId(1)).isTrue();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.registry.api.Identity;
-import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.CachingSchemaParser;
 import io.chronik.registry.api.Permissions;
 import io.chronik.registry.api.RegistryApi;
 import io.chronik.registry.state.LogRecord;
@@ -27,7 +27,7 @@ class LocalCopyTest {
     private static final Uuid TOPIC = new Uuid(1, 1);
 
     private final RegistryApi api =
-            new RegistryApi(new ParsedSchemas(SchemaParser::parse), new Identity("cluster", "1"));
+            new RegistryApi(new CachingSchemaParser(SchemaParser::parse), new Identity("cluster", "1"));
     private final MemoryPool memory = MemoryPool.unlimited(MemoryKind.SCHEMAS);
     private int lossCount;
     private final LocalCopy copy = new LocalCopy(memory, () -> lossCount);

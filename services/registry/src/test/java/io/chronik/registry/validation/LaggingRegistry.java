@@ -3,9 +3,9 @@ package io.chronik.registry.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.chronik.registry.api.Decision;
+import io.chronik.registry.api.RegistryDecision;
 import io.chronik.registry.api.Identity;
-import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.CachingSchemaParser;
 import io.chronik.registry.api.Permissions;
 import io.chronik.registry.api.RegistryApi;
 import io.chronik.registry.state.RegistryState;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// The real registry API in memory, seen from a node that learns of changes only when it catches up.
 final class LaggingRegistry implements RegistryView {
-    private final ParsedSchemas parsed = new ParsedSchemas(SchemaParser::parse);
+    private final CachingSchemaParser parsed = new CachingSchemaParser(SchemaParser::parse);
     private final RegistryApi api = new RegistryApi(parsed, new Identity("cluster", "1"));
     private volatile RegistryState leader = RegistryState.EMPTY;
     private volatile RegistryState local = RegistryState.EMPTY;
@@ -35,7 +35,7 @@ final class LaggingRegistry implements RegistryView {
     }
 
     String call(RegistryRequest request) {
-        Decision decision = api.handle(request, leader, Permissions.ALL, 0);
+        RegistryDecision decision = api.handle(request, leader, Permissions.ALL, 0);
         assertThat(decision.response().isOk()).as(decision.response().body()).isTrue();
         leader = leader.apply(decision.records());
         return decision.response().body();
@@ -60,7 +60,7 @@ final class LaggingRegistry implements RegistryView {
     }
 
     @Override
-    public ParsedSchemas parsedSchemas() {
+    public CachingSchemaParser parsedSchemas() {
         return parsed;
     }
 }

@@ -1,12 +1,12 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.connect.ConnectDeletes;
 import io.chronik.search.mapping.Gap;
-import io.chronik.search.mapping.KeyEntry;
+import io.chronik.search.mapping.LastRecordOfKey;
 import io.chronik.search.mapping.MappedRecord;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.RecordAddress;
@@ -27,7 +27,7 @@ final class DocumentWriter {
     /// The terms of one document must fit into the heap.
     private static final int MAX_RECORD_BYTES = 4 << 20;
 
-    /// See [KeyEntry].
+    /// See [LastRecordOfKey].
     record Identity(BytesRef hash, long encoding) {}
 
     /// A record that is ready to be written, except for its embedding.
@@ -43,8 +43,8 @@ final class DocumentWriter {
             @Nullable MappedRecord mapped,
             boolean isUndecodable,
             float @Nullable [] knownEmbedding) {
-        KeyEntry entry(Identity key, KeyEntry.State state) {
-            return new KeyEntry(address.partition(), key.encoding(), address.offset(), timestampMs, state);
+        LastRecordOfKey entry(Identity key, LastRecordOfKey.State state) {
+            return new LastRecordOfKey(address.partition(), key.encoding(), address.offset(), timestampMs, state);
         }
 
         /// Empty unless the endpoint is needed.
@@ -112,7 +112,7 @@ final class DocumentWriter {
 
     /// @param decoder from [IndexSchemas#watch]
     /// @throws Failure if the record's schema cannot be looked up now
-    Change prepare(RecordCursor record, RecordDecoder decoder) throws IOException {
+    Change prepare(CommittedRecords record, RecordDecoder decoder) throws IOException {
         ByteBuffer key = record.key();
         ByteBuffer value = record.value();
         var address = new RecordAddress(record.partition(), record.offset());
@@ -139,9 +139,9 @@ final class DocumentWriter {
                 store.previous().embeddings().find(mapped.embeddedText()));
     }
 
-    private Identity identityOf(ByteBuffer key, RecordCursor record, RecordDecoder decoder) {
+    private Identity identityOf(ByteBuffer key, CommittedRecords record, RecordDecoder decoder) {
         byte[] text = RecordText.keyIdentity(decoder, spec.topic(), key, record.headers());
-        return new Identity(KeyEntry.hash(text), KeyEntry.encodingOf(Utils.toArray(key), text));
+        return new Identity(LastRecordOfKey.hash(text), LastRecordOfKey.encodingOf(Utils.toArray(key), text));
     }
 
     /// @param embedding null unless the record has a text to embed
@@ -149,7 +149,7 @@ final class DocumentWriter {
         MappedRecord mapped = change.mapped();
         Identity identity = change.identity();
         if (mapped == null) {
-            if (identity != null) latest.put(identity.hash(), change.entry(identity, KeyEntry.State.DELETE), List.of());
+            if (identity != null) latest.put(identity.hash(), change.entry(identity, LastRecordOfKey.State.DELETE), List.of());
             return Defects.NONE;
         }
         float[] vector = embedding == null ? change.knownEmbedding() : embedding;
@@ -157,12 +157,12 @@ final class DocumentWriter {
         boolean isRejected = vector != null && !addVector(vector, mapped);
         if (isRejected) mapped.fields().add(Gap.REJECTED_VECTOR.field(""));
         if (identity == null) store.add(mapped.fields());
-        else latest.put(identity.hash(), change.entry(identity, KeyEntry.State.SHOWN), mapped.fields());
+        else latest.put(identity.hash(), change.entry(identity, LastRecordOfKey.State.SHOWN), mapped.fields());
         return new Defects(change.isUndecodable() ? 1 : 0, mapped.skippedFields(), isRejected ? 1 : 0);
     }
 
     /// Deletes the documents of the range, except those with the offsets `kept`.
-    void delete(OffsetRange range, long... kept) throws IOException {
+    void delete(PartitionRange range, long... kept) throws IOException {
         if (range.isEmpty()) return;
         store.delete(range, kept);
         if (spec.isCompacted()) latest.onRemoved();

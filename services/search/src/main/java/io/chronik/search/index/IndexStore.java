@@ -1,6 +1,6 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.protocol.Failure;
 import io.chronik.search.mapping.Analyzers;
 import io.chronik.search.mapping.FieldKind;
@@ -79,7 +79,7 @@ final class IndexStore implements Closeable {
         IndexWriter writer = null;
         var previous = new PreviousIndex();
         try {
-            Checkpoint checkpoint = IndexFiles.recover(directory, spec, model, previous);
+            Checkpoint checkpoint = ClosedIndexFiles.recover(directory, spec, model, previous);
             writer = new IndexWriter(directory, config(spec));
             return new IndexStore(path, room, directory, writer, checkpoint, previous);
         } catch (IOException | RuntimeException e) {
@@ -167,7 +167,7 @@ final class IndexStore implements Closeable {
     }
 
     /// Deletes the documents of the range, except those with the offsets `kept`.
-    void delete(OffsetRange range, long... kept) throws IOException {
+    void delete(PartitionRange range, long... kept) throws IOException {
         if (range.isEmpty()) return;
         var query = new BooleanQuery.Builder()
                 .add(

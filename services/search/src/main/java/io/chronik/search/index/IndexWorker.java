@@ -34,7 +34,7 @@ final class IndexWorker implements Runnable {
 
     private final TopicIndex index;
     private final String model;
-    private final Supplier<Assignment> assignment;
+    private final Supplier<IndexAssignment> assignment;
     private final Throttle throttle;
     private final IndexRoom room;
     private final LongSupplier clock;
@@ -52,7 +52,7 @@ final class IndexWorker implements Runnable {
     IndexWorker(
             TopicIndex index,
             String model,
-            Supplier<Assignment> assignment,
+            Supplier<IndexAssignment> assignment,
             Throttle throttle,
             IndexRoom room,
             LongSupplier clock) {
@@ -155,7 +155,7 @@ final class IndexWorker implements Runnable {
     }
 
     private long poll(IndexStore store, DocumentWriter documents, TopicIndexer indexer) throws IOException {
-        Assignment current = assignment.get();
+        IndexAssignment current = assignment.get();
         store.limitMemory(current.bufferBytes(), current.mergeBytes(), documents.dimensions());
         indexer.poll(context(current));
         store.previous().review(current, room.mayGrow());
@@ -165,7 +165,7 @@ final class IndexWorker implements Runnable {
 
     /// Reads once, unless there is nothing to read or the throttle forbids it.
     private boolean step(IndexStore store, TopicIndexer indexer) throws IOException {
-        Assignment current = assignment.get();
+        IndexAssignment current = assignment.get();
         long rate = current.settings().maxBytesPerSecond();
         boolean isThrottled = rate == resumeRate && clock.getAsLong() < resumeAtMs;
         OptionalInt bytes = isThrottled ? OptionalInt.empty() : indexer.advance(context(current));
@@ -190,7 +190,7 @@ final class IndexWorker implements Runnable {
         opening.succeed();
     }
 
-    private IndexingContext context(Assignment current) {
+    private IndexingContext context(IndexAssignment current) {
         // The node may have changed its model, and be about to stop this worker.
         Optional<EmbeddingClient> client =
                 current.embeddings().filter(found -> found.endpoint().model().equals(model));

@@ -48,7 +48,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
     private final Map<Path, Thread> users = new HashMap<>();
 
     private final Set<Path> deleting = new HashSet<>();
-    private volatile @Nullable Assignment assignment;
+    private volatile @Nullable IndexAssignment assignment;
     private boolean isClosed;
 
     public Indexes(Path root, long heapBytes) {
@@ -70,7 +70,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
     public synchronized List<IndexStatus> assign(
             TopicSource source, LogSource logs, IndexingSettings settings, List<IndexSpec> specs) {
         if (isClosed) return List.of();
-        Assignment next = share(source, logs, settings, specs);
+        IndexAssignment next = share(source, logs, settings, specs);
         Map<String, IndexSpec> wanted = specs.stream().collect(Collectors.toMap(IndexSpec::topic, spec -> spec));
         for (Running running : List.copyOf(byTopic.values())) {
             IndexSpec spec = running.index().spec();
@@ -78,7 +78,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
             byTopic.remove(spec.topic());
             running.index().stop();
         }
-        Assignment previous = assignment;
+        IndexAssignment previous = assignment;
         assignment = next;
         if (previous != null) {
             if (previous.settings().maxBytesPerSecond() != settings.maxBytesPerSecond()) throttle.reset();
@@ -120,17 +120,17 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    private Assignment current() {
+    private IndexAssignment current() {
         return Objects.requireNonNull(assignment);
     }
 
-    private Assignment share(TopicSource source, LogSource logs, IndexingSettings settings, List<IndexSpec> specs) {
+    private IndexAssignment share(TopicSource source, LogSource logs, IndexingSettings settings, List<IndexSpec> specs) {
         Optional<EmbeddingClient> client = Optional.empty();
         if (settings.embeddings().isPresent()
                 && specs.stream().anyMatch(spec -> spec.vectors().isPresent())) {
             var endpoint = settings.embeddings().get();
             client = Optional.ofNullable(assignment)
-                    .flatMap(Assignment::embeddings)
+                    .flatMap(IndexAssignment::embeddings)
                     .filter(known -> known.endpoint().equals(endpoint))
                     .or(() -> Optional.of(new EmbeddingClient(endpoint)));
         }
@@ -139,7 +139,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
         long bufferBytes = Math.min(shareBytes, room.granted().segmentBytes());
         long withVectors =
                 specs.stream().filter(spec -> spec.vectors().isPresent()).count();
-        return new Assignment(
+        return new IndexAssignment(
                 source,
                 logs,
                 settings,
@@ -161,12 +161,12 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
         deleting.retainAll(users.keySet());
         Set<Path> kept =
                 byTopic.values().stream().map(running -> running.index().path()).collect(Collectors.toSet());
-        for (Path path : IndexFiles.list(root)) {
+        for (Path path : ClosedIndexFiles.list(root)) {
             if (!kept.contains(path)
                     && !deleting.contains(path)
                     && TOPIC_ID.matcher(path.getFileName().toString()).matches()) {
                 deleting.add(path);
-                runAfterOthers(path, () -> IndexFiles.delete(path));
+                runAfterOthers(path, () -> ClosedIndexFiles.delete(path));
             }
         }
     }

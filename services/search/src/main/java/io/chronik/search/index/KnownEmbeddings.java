@@ -34,7 +34,7 @@ final class KnownEmbeddings implements Closeable {
 
     /// Keeps the reader open if the vectors of `old` are those that an index of `spec` would get from `model`.
     void adopt(DirectoryReader oldReader, Checkpoint old, IndexSpec spec, String model) {
-        if (!Assignment.isEmbedded(old.spec()) || !Assignment.isEmbedded(spec)) return;
+        if (!IndexAssignment.isEmbedded(old.spec()) || !IndexAssignment.isEmbedded(spec)) return;
         IndexSpec.Vectors before = old.spec().vectors().orElseThrow();
         // Some similarities store the vectors normalized.
         if (!old.model().equals(model)

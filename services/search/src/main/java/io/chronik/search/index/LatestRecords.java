@@ -1,8 +1,8 @@
 package io.chronik.search.index;
 
 import io.chronik.base.Cap;
-import io.chronik.search.mapping.KeyEntry;
-import io.chronik.search.mapping.KeyEntry.State;
+import io.chronik.search.mapping.LastRecordOfKey;
+import io.chronik.search.mapping.LastRecordOfKey.State;
 import io.chronik.search.mapping.RecordMapper;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class LatestRecords {
     private final RecordMapper mapper;
 
     /// All entries of the keys whose changes the store's reader may lack.
-    private final Map<BytesRef, List<KeyEntry>> unrefreshed = new HashMap<>();
+    private final Map<BytesRef, List<LastRecordOfKey>> unrefreshed = new HashMap<>();
 
     /// Keyed by partition: the offsets of shadowed records that have become the latest, and so must be read again.
     private final Map<Integer, NavigableSet<Long>> returning = new HashMap<>();
@@ -60,27 +60,27 @@ final class LatestRecords {
     }
 
     /// @param document the fields of the record, which count only if it is the latest and no delete
-    void put(BytesRef key, KeyEntry record, List<IndexableField> document) throws IOException {
-        hasRivals |= record.encoding() != KeyEntry.PLAIN;
+    void put(BytesRef key, LastRecordOfKey record, List<IndexableField> document) throws IOException {
+        hasRivals |= record.encoding() != LastRecordOfKey.PLAIN;
         if (!hasRivals) {
             isReaderStale = true;
             write(key, record, document);
             return;
         }
-        List<KeyEntry> before = find(key);
-        List<KeyEntry> entries = new ArrayList<>(List.of(record));
-        for (KeyEntry other : before) {
+        List<LastRecordOfKey> before = find(key);
+        List<LastRecordOfKey> entries = new ArrayList<>(List.of(record));
+        for (LastRecordOfKey other : before) {
             if (!other.competesWith(record)) entries.add(other);
         }
-        KeyEntry latest = KeyEntry.latestOf(entries);
+        LastRecordOfKey latest = LastRecordOfKey.latestOf(entries);
         for (int i = 0; i < entries.size(); i++) {
-            KeyEntry entry = entries.get(i);
+            LastRecordOfKey entry = entries.get(i);
             boolean loses = entry.state() == State.SHOWN && !entry.equals(latest);
             if (loses) entries.set(i, entry.shadowed());
             if (loses || i == 0) write(key, entries.get(i), document);
         }
         unrefreshed.put(key, entries);
-        for (KeyEntry entry : before) returning(entry.partition()).remove(entry.offset());
+        for (LastRecordOfKey entry : before) returning(entry.partition()).remove(entry.offset());
         noteIfReturning(latest);
     }
 
@@ -97,24 +97,24 @@ final class LatestRecords {
         DirectoryReader reader = acquire();
         try {
             IndexReader all = FilterDirectoryReader.unwrap(reader);
-            KeyEntry.forEachShadowed(all, key -> noteIfReturning(KeyEntry.latestOf(KeyEntry.find(all, key))));
+            LastRecordOfKey.forEachShadowed(all, key -> noteIfReturning(LastRecordOfKey.latestOf(LastRecordOfKey.find(all, key))));
         } finally {
             reader.decRef();
         }
         needsReview = false;
     }
 
-    private void noteIfReturning(KeyEntry latest) {
+    private void noteIfReturning(LastRecordOfKey latest) {
         if (latest.state() == State.SHADOWED) returning(latest.partition()).add(latest.offset());
     }
 
-    private List<KeyEntry> find(BytesRef key) throws IOException {
-        List<KeyEntry> known = unrefreshed.get(key);
+    private List<LastRecordOfKey> find(BytesRef key) throws IOException {
+        List<LastRecordOfKey> known = unrefreshed.get(key);
         if (known != null) return known;
         if (MAX_UNREFRESHED.isReachedBy(unrefreshed.size())) forget();
         DirectoryReader reader = acquire();
         try {
-            return KeyEntry.find(FilterDirectoryReader.unwrap(reader), key);
+            return LastRecordOfKey.find(FilterDirectoryReader.unwrap(reader), key);
         } finally {
             reader.decRef();
         }
@@ -126,7 +126,7 @@ final class LatestRecords {
         return store.acquire();
     }
 
-    private void write(BytesRef key, KeyEntry entry, List<IndexableField> document) throws IOException {
+    private void write(BytesRef key, LastRecordOfKey entry, List<IndexableField> document) throws IOException {
         List<IndexableField> fields =
                 entry.state() == State.SHOWN ? document : mapper.place(entry.address(), entry.timestampMs());
         fields.addAll(entry.fields(key));

@@ -1,9 +1,9 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ReadMemory;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.api.history.Fate;
 import io.chronik.api.history.LogFacts;
@@ -56,7 +56,7 @@ final class PartitionIndexer {
     private long roundEnd;
 
     /// The offsets at which the index may have records that the log has lost. It is not complete until they are swept.
-    private OffsetRange suspect;
+    private PartitionRange suspect;
 
     private boolean sweepsNext;
 
@@ -70,7 +70,7 @@ final class PartitionIndexer {
         defects = position.defects();
         oversized = position.oversized();
         handled = position.handled();
-        suspect = new OffsetRange(partition, start, position.needsSweep() ? next : start);
+        suspect = new PartitionRange(partition, start, position.needsSweep() ? next : start);
         end = next;
     }
 
@@ -161,7 +161,7 @@ final class PartitionIndexer {
 
     private void remove(Fate.Removed removed, LogFacts log) throws IOException {
         if (removed.startOffset() > start) {
-            documents.delete(new OffsetRange(partition, start, Math.min(next, removed.startOffset())));
+            documents.delete(new PartitionRange(partition, start, Math.min(next, removed.startOffset())));
             start = removed.startOffset();
             if (next < start) moveTo(start, log);
             suspect = suspect.from(start);
@@ -174,8 +174,8 @@ final class PartitionIndexer {
 
     private void suspect(long from, long to) {
         suspect = suspect.isEmpty()
-                ? new OffsetRange(partition, from, to)
-                : new OffsetRange(partition, Math.min(from, suspect.start()), Math.max(to, suspect.end()));
+                ? new PartitionRange(partition, from, to)
+                : new PartitionRange(partition, Math.min(from, suspect.start()), Math.max(to, suspect.end()));
     }
 
     private void rewind(long offset, LogFacts log) throws IOException {
@@ -184,7 +184,7 @@ final class PartitionIndexer {
                 spec.topic(),
                 partition,
                 offset);
-        documents.delete(new OffsetRange(partition, offset, next));
+        documents.delete(new PartitionRange(partition, offset, next));
         if (offset <= start) defects = Defects.NONE;
         start = Math.min(start, offset);
         moveTo(offset, log);
@@ -194,7 +194,7 @@ final class PartitionIndexer {
 
     /// Deletes all documents, because the topic no longer has the partition.
     void discard() throws IOException {
-        documents.delete(new OffsetRange(partition, start, next));
+        documents.delete(new PartitionRange(partition, start, next));
     }
 
     private void moveTo(long offset, LogFacts log) {
@@ -227,7 +227,7 @@ final class PartitionIndexer {
     ///
     /// @throws Failure if the partition cannot be read
     /// @throws EmbeddingFailed if the endpoint fails
-    int advance(SourceTopic topic, IndexingContext context) throws IOException {
+    int advance(ScannedTopic topic, IndexingContext context) throws IOException {
         // They take turns, so that a long sweep does not let more tombstones expire unread.
         boolean sweeps = !wouldGrow();
         sweepsNext = !sweeps;
@@ -239,9 +239,9 @@ final class PartitionIndexer {
         }
     }
 
-    private int readNext(SourceTopic topic, IndexingContext context, ReadMemory.Share memory) throws IOException {
-        RecordCursor cursor =
-                memory.read(context.source(), topic, new OffsetRange(partition, next, end), context.readBytes());
+    private int readNext(ScannedTopic topic, IndexingContext context, ReadMemory.Share memory) throws IOException {
+        CommittedRecords cursor =
+                memory.read(context.source(), topic, new PartitionRange(partition, next, end), context.readBytes());
         if (cursor.hasTransactions()) documents.onTransaction(context.clock().getAsLong());
         long first = next;
         List<Long> skipped = new ArrayList<>();
@@ -269,10 +269,10 @@ final class PartitionIndexer {
     }
 
     /// Indexes a record whose key another partition had taken over.
-    private int readAgain(SourceTopic topic, IndexingContext context, ReadMemory.Share memory) throws IOException {
+    private int readAgain(ScannedTopic topic, IndexingContext context, ReadMemory.Share memory) throws IOException {
         long offset = documents.latest().returning(partition).first();
-        var range = new OffsetRange(partition, offset, offset + 1);
-        RecordCursor cursor = memory.read(context.source(), topic, range, 1);
+        var range = new PartitionRange(partition, offset, offset + 1);
+        CommittedRecords cursor = memory.read(context.source(), topic, range, 1);
         if (cursor.next()) {
             Change change = documents.prepare(
                     cursor, documents.schemas().watch(context.source().decoder()));
@@ -286,7 +286,7 @@ final class PartitionIndexer {
     }
 
     @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted, so indexes must take turns.
-    private void index(RecordCursor cursor, IndexingContext context) throws IOException {
+    private void index(CommittedRecords cursor, IndexingContext context) throws IOException {
         RecordDecoder decoder = documents.schemas().watch(context.source().decoder());
         long deadlineMs = context.clock().getAsLong() + TURN_MS;
         List<Change> waiting = new ArrayList<>();
@@ -335,17 +335,17 @@ final class PartitionIndexer {
 
     /// What is suspect, or else where tombstones have expired. Their markers would go on hiding other partitions'
     /// records.
-    private OffsetRange unswept() {
+    private PartitionRange unswept() {
         if (isSuspect() || !spec.isCompacted() || handled.isEmpty()) return suspect;
-        return new OffsetRange(partition, start, next)
+        return new PartitionRange(partition, start, next)
                 .from(handled.get().sweptEnd())
                 .before(handled.get().purgedEndOffset());
     }
 
     /// Deletes the documents whose records are no longer in the log.
-    private int sweep(SourceTopic topic, IndexingContext context, ReadMemory.Share memory) throws IOException {
-        OffsetRange rest = unswept();
-        RecordCursor cursor = memory.read(context.source(), topic, rest, context.readBytes());
+    private int sweep(ScannedTopic topic, IndexingContext context, ReadMemory.Share memory) throws IOException {
+        PartitionRange rest = unswept();
+        CommittedRecords cursor = memory.read(context.source(), topic, rest, context.readBytes());
         cursor.skipLargeRecords(_ -> {});
         LongStream.Builder present = LongStream.builder();
         while (cursor.next()) present.add(cursor.offset());

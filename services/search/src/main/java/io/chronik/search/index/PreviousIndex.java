@@ -1,9 +1,9 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ReadMemory;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.RecordDecoder;
@@ -16,7 +16,7 @@ import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import io.chronik.search.mapping.Analyzers;
 import io.chronik.search.mapping.IndexView;
-import io.chronik.search.mapping.KeyEntry;
+import io.chronik.search.mapping.LastRecordOfKey;
 import io.chronik.search.mapping.RecordMapper;
 import io.chronik.search.mapping.RecordText;
 import io.chronik.search.mapping.WithoutMarkers;
@@ -97,7 +97,7 @@ final class PreviousIndex implements Closeable {
     }
 
     /// Empty unless the index is known to have no erased data, and is ahead of the new one. Blocks.
-    synchronized Optional<IndexView> view(Assignment assignment, List<LogPosition> newEnds) throws IOException {
+    synchronized Optional<IndexView> view(IndexAssignment assignment, List<LogPosition> newEnds) throws IOException {
         if (served == null || sum(newEnds) >= sum(served.checkpoint().ends())) return Optional.empty();
         Checkpoint old = served.checkpoint();
         if (!review(assignment, true) || served == null) return Optional.empty();
@@ -126,7 +126,7 @@ final class PreviousIndex implements Closeable {
 
     /// Stops serving if the index has erased data, or the new one needs its disk space. Returns whether it may serve
     /// now.
-    synchronized boolean review(Assignment assignment, boolean hasRoom) throws IOException {
+    synchronized boolean review(IndexAssignment assignment, boolean hasRoom) throws IOException {
         if (served == null) return false;
         Verdict verdict;
         try {
@@ -143,10 +143,10 @@ final class PreviousIndex implements Closeable {
         return false;
     }
 
-    private Verdict judge(Served index, Assignment assignment) throws IOException {
+    private Verdict judge(Served index, IndexAssignment assignment) throws IOException {
         IndexSpec spec = index.checkpoint().spec();
         List<Checkpoint.Position> positions = index.checkpoint().positions();
-        Optional<SourceTopic> topic = assignment
+        Optional<ScannedTopic> topic = assignment
                 .source()
                 .find(spec.topic())
                 .filter(found -> found.id().equals(spec.topicId()));
@@ -162,7 +162,7 @@ final class PreviousIndex implements Closeable {
             if (hasLostRecords(position, Fate.of(position.in(spec), position.seen(spec), log)))
                 return Verdict.HAS_ERASED_DATA;
             if (!spec.isCompacted()) continue;
-            var unread = new OffsetRange(
+            var unread = new PartitionRange(
                             partition, log.leader().startOffset(), log.leader().stableOffset())
                     .from(harmlessEnds.getOrDefault(partition, position.next()));
             try (ReadMemory.Share memory = assignment.readMemory().open()) {
@@ -193,17 +193,17 @@ final class PreviousIndex implements Closeable {
 
     /// A later record of a key erases the value that the index has.
     private Verdict judgeKeys(
-            DirectoryReader reader, TopicSource source, SourceTopic topic, OffsetRange unread, ReadMemory.Share memory)
+            DirectoryReader reader, TopicSource source, ScannedTopic topic, PartitionRange unread, ReadMemory.Share memory)
             throws IOException {
         RecordDecoder decoder = source.decoder();
-        OffsetRange rest = unread;
+        PartitionRange rest = unread;
         for (int reads = 0; !rest.isEmpty() && !MAX_READS.isReachedBy(reads); reads++) {
-            RecordCursor cursor = memory.read(source, topic, rest, READ_BYTES);
+            CommittedRecords cursor = memory.read(source, topic, rest, READ_BYTES);
             while (cursor.next()) {
                 ByteBuffer key = cursor.key();
                 if (key == null) continue;
                 byte[] text = RecordText.keyIdentity(decoder, topic.name(), key, cursor.headers());
-                if (!KeyEntry.find(reader, KeyEntry.hash(text)).isEmpty()) return Verdict.HAS_ERASED_DATA;
+                if (!LastRecordOfKey.find(reader, LastRecordOfKey.hash(text)).isEmpty()) return Verdict.HAS_ERASED_DATA;
             }
             rest = rest.from(cursor.nextOffset());
             harmlessEnds.put(rest.partition(), rest.start());

@@ -69,7 +69,7 @@ final class TopicIndex {
     }
 
     /// @throws SearchRefused if the index is not open
-    IndexView view(Assignment assignment) {
+    IndexView view(IndexAssignment assignment) {
         try {
             Freshness freshness = awaitIndexer();
             Open current = open;
@@ -132,7 +132,7 @@ final class TopicIndex {
                 node,
                 state,
                 documents(),
-                IndexFiles.sizeBytes(path),
+                ClosedIndexFiles.sizeBytes(path),
                 known.lagOffsets(),
                 known.defects().undecodableRecords(),
                 known.defects().skippedFields(),

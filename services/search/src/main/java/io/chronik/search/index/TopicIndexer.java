@@ -1,6 +1,6 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.history.LogFacts;
 import io.chronik.api.history.LogPosition;
 import io.chronik.protocol.Failure;
@@ -33,7 +33,7 @@ final class TopicIndexer {
     private final List<PartitionIndexer> partitions = new ArrayList<>();
     private final Retry describing = new Retry(1_000, 1_000);
     private final Retry embedding = new Retry(5_000, 0);
-    private @Nullable SourceTopic topic;
+    private @Nullable ScannedTopic topic;
     private long describedMs;
     private int turn;
 
@@ -52,7 +52,7 @@ final class TopicIndexer {
 
     /// Asks what has become of the partitions' logs, and follows it.
     void poll(IndexingContext context) throws IOException {
-        SourceTopic current = describe(context);
+        ScannedTopic current = describe(context);
         if (current == null) return;
         long nowMs = context.clock().getAsLong();
         // A leader that hangs delays the whole request, so partitions that have failed are not asked for every time.
@@ -171,7 +171,7 @@ final class TopicIndexer {
         return omissions;
     }
 
-    private int advance(SourceTopic current, PartitionIndexer partition, IndexingContext context) throws IOException {
+    private int advance(ScannedTopic current, PartitionIndexer partition, IndexingContext context) throws IOException {
         try {
             boolean grows = partition.wouldGrow();
             int bytes = partition.advance(current, context);
@@ -189,7 +189,7 @@ final class TopicIndexer {
     }
 
     /// Null while the topic is unknown.
-    private @Nullable SourceTopic describe(IndexingContext context) throws IOException {
+    private @Nullable ScannedTopic describe(IndexingContext context) throws IOException {
         long nowMs = context.clock().getAsLong();
         if (topic != null && nowMs - describedMs < DESCRIBE_INTERVAL_MS) return topic;
         describedMs = nowMs;

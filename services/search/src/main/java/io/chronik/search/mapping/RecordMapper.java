@@ -67,7 +67,7 @@ public final class RecordMapper {
         List<IndexableField> document = place(address, timestampMs);
         if (!unmatched.isEmpty())
             unmatched = unmatched.stream().filter(path -> !has(values, path)).toList();
-        boolean isEnvelope = ValueSchema.isEnvelope(record.type());
+        boolean isEnvelope = TypeCursor.isEnvelope(record.type());
         int skipped = values.skipped() + addValues(values.values(), isEnvelope, document);
         String key = record.key();
         boolean dropsKey = key != null && key.length() > maxChars;

@@ -126,7 +126,7 @@ final class RecordValues {
                     json,
                     path,
                     overflows || depth > MAX_DEPTH || !isValid(path, name),
-                    ValueSchema.member(type, name, position),
+                    TypeCursor.member(type, name, position),
                     depth + 1);
         }
     }
@@ -156,12 +156,12 @@ final class RecordValues {
         switch (token) {
             case START_OBJECT -> readObject(json, path, overflows, type, depth);
             case START_ARRAY -> {
-                DataType element = ValueSchema.element(type);
+                DataType element = TypeCursor.element(type);
                 while (json.nextToken() != JsonToken.END_ARRAY) read(json, path, overflows, element, depth);
             }
             case VALUE_STRING -> {
                 String text = json.getText();
-                add(new Value(path, overflows, ValueSchema.ofString(type, text), text, 0));
+                add(new Value(path, overflows, TypeCursor.ofString(type, text), text, 0));
             }
             case VALUE_TRUE, VALUE_FALSE ->
                 add(new Value(path, overflows, Form.BOOLEAN, "", token == JsonToken.VALUE_TRUE ? 1 : 0));

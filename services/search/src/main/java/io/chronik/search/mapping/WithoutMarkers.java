@@ -15,7 +15,7 @@ import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.FixedBitSet;
 import org.jspecify.annotations.Nullable;
 
-/// Hides the markers of [KeyEntry] as if they were deleted. `FilterDirectoryReader.unwrap` shows them again. Lucene's
+/// Hides the markers of [LastRecordOfKey] as if they were deleted. `FilterDirectoryReader.unwrap` shows them again. Lucene's
 /// soft deletes would do the same, but its writer would then drop the markers, or the erasure rewrite their segments
 /// for ever.
 public final class WithoutMarkers extends FilterDirectoryReader {
@@ -28,7 +28,7 @@ public final class WithoutMarkers extends FilterDirectoryReader {
         super(reader, new SubReaderWrapper() {
             @Override
             public LeafReader wrap(LeafReader segment) {
-                if (segment.getFieldInfos().fieldInfo(KeyEntry.MARKER) == null) return segment;
+                if (segment.getFieldInfos().fieldInfo(LastRecordOfKey.MARKER) == null) return segment;
                 return new Segment(
                         segment, known.get(segment) instanceof Segment same ? same.visible : visible(segment));
             }
@@ -41,7 +41,7 @@ public final class WithoutMarkers extends FilterDirectoryReader {
         Bits live = segment.getLiveDocs();
         if (live != null) live.applyMask(visible, 0);
         try {
-            DocIdSetIterator markers = DocValues.getNumeric(segment, KeyEntry.MARKER);
+            DocIdSetIterator markers = DocValues.getNumeric(segment, LastRecordOfKey.MARKER);
             while (markers.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) visible.clear(markers.docID());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -96,7 +96,7 @@ public final class NodeSearch implements AutoCloseable {
 
     private SearchResponse.Reply dispatch(Caller caller, List<String> names, Optional<String> body) {
         String clientId = caller.clientId().isEmpty() ? CLIENT_ID : caller.clientId();
-        return dispatcher.dispatch(new PeerRequest.Execute(
+        return dispatcher.dispatch(new SearchPeerRequest.Execute(
                 new Impersonation(caller.principal(), caller.address(), clientId).clientId(), names, body));
     }
 
@@ -134,9 +134,9 @@ public final class NodeSearch implements AutoCloseable {
 
     public void onPeerRequest(ClientRequest carrier) {
         SearchPeers.SEARCH.respond(carrier, request -> switch (request) {
-            case PeerRequest.ListCopies(List<Uuid> ids) ->
+            case SearchPeerRequest.ListCopies(List<Uuid> ids) ->
                 new PeerReply.Copies(dispatcher.copies(cluster.nodeId(), ids).join());
-            case PeerRequest.Execute execute -> dispatcher.execute(execute);
+            case SearchPeerRequest.Execute execute -> dispatcher.execute(execute);
         });
     }
 

@@ -5,10 +5,10 @@ import io.chronik.protocol.extension.Extension;
 import io.chronik.search.message.SearchResponse;
 import java.util.List;
 
-/// The response to a [PeerRequest].
+/// The response to a [SearchPeerRequest].
 sealed interface PeerReply {
-    Extension<PeerRequest, PeerReply> EXTENSION =
-            new Extension<>(Tags.PEER_SEARCH, "search", PeerRequest.class, PeerReply.class);
+    Extension<SearchPeerRequest, PeerReply> EXTENSION =
+            new Extension<>(Tags.PEER_SEARCH, "search", SearchPeerRequest.class, PeerReply.class);
 
     record Copies(List<IndexCopy> copies) implements PeerReply {}
 

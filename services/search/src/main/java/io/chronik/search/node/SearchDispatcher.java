@@ -64,7 +64,7 @@ final class SearchDispatcher {
     }
 
     /// @throws SearchRefused if no copy can serve the search
-    SearchResponse.Reply dispatch(PeerRequest.Execute request) {
+    SearchResponse.Reply dispatch(SearchPeerRequest.Execute request) {
         long startMs = LocalIndexes.nowMs();
         Map<Integer, String> failed = new TreeMap<>();
         int attempts = 0;
@@ -122,7 +122,7 @@ final class SearchDispatcher {
 
     /// Empty if a node has failed, which is then in `failed`.
     private Optional<SearchResponse.Reply> run(
-            Map<Integer, List<String>> plan, PeerRequest.Execute request, Map<Integer, String> failed) {
+            Map<Integer, List<String>> plan, SearchPeerRequest.Execute request, Map<Integer, String> failed) {
         ResultMerger merger = plan.size() > 1 ? new ResultMerger(request.body()) : null;
         long startMs = LocalIndexes.nowMs();
         for (var part : plan.entrySet()) {
@@ -130,7 +130,7 @@ final class SearchDispatcher {
                     ? OptionalLong.of(LocalIndexes.nowMs() - startMs)
                     : OptionalLong.empty();
             Optional<String> body = merger == null ? request.body() : merger.bodyOfPart(elapsedMs);
-            var execute = new PeerRequest.Execute(request.clientId(), part.getValue(), body);
+            var execute = new SearchPeerRequest.Execute(request.clientId(), part.getValue(), body);
             PeerReply response = part.getKey() == cluster.nodeId()
                     ? execute(execute)
                     : forwarding.run(request.clientId(), () -> peers.execute(part.getKey(), execute));
@@ -153,7 +153,7 @@ final class SearchDispatcher {
     }
 
     /// Runs the request in this node's child.
-    PeerReply execute(PeerRequest.Execute request) {
+    PeerReply execute(SearchPeerRequest.Execute request) {
         ClusterAccess own = ClusterAccess.of(cluster.client(), Impersonation.OF_NODE);
         ClusterAccess asClient = new ClusterAccess(own.host(), own.port(), request.clientId(), own.keys());
         boolean readsAllSchemas = readsAllSchemas(request.clientId());

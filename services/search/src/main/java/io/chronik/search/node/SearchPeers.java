@@ -14,12 +14,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 
-/// Sends [PeerRequest]s to other nodes. Thread-safe.
+/// Sends [SearchPeerRequest]s to other nodes. Thread-safe.
 final class SearchPeers {
-    static final PeerCall<PeerRequest, PeerReply> SEARCH = new PeerCall<>(
+    static final PeerCall<SearchPeerRequest, PeerReply> SEARCH = new PeerCall<>(
             PeerReply.EXTENSION, PeerNetwork.Purpose.SEARCH, (int) SearchProcess.SEARCH_TIMEOUT_MS + 15_000);
 
-    private static final PeerCall<PeerRequest, PeerReply> STATUS =
+    private static final PeerCall<SearchPeerRequest, PeerReply> STATUS =
             new PeerCall<>(PeerReply.EXTENSION, PeerNetwork.Purpose.SEARCH_STATUS, 2_000);
     private static final long LIVENESS_CHECK_MS = 200;
     private static final String SILENT = "the node is not responding";
@@ -47,7 +47,7 @@ final class SearchPeers {
     /// Completes with an empty list if the node does not respond.
     CompletableFuture<List<IndexCopy>> copies(int nodeId, List<Uuid> topicIds) {
         if (!isLive(nodeId)) return CompletableFuture.completedFuture(List.of());
-        return STATUS.send(cluster.peers(), nodeId, new PeerRequest.ListCopies(topicIds))
+        return STATUS.send(cluster.peers(), nodeId, new SearchPeerRequest.ListCopies(topicIds))
                 .exceptionally(SearchPeers::failed)
                 .thenApply(reply -> {
                     if (reply instanceof PeerReply.Failed(String reason)) problems.put(nodeId, reason);
@@ -62,7 +62,7 @@ final class SearchPeers {
     }
 
     /// Blocks until the node responds, or is fenced.
-    PeerReply execute(int nodeId, PeerRequest.Execute request) {
+    PeerReply execute(int nodeId, SearchPeerRequest.Execute request) {
         int slot = takeSlot(nodeId);
         CompletableFuture<PeerReply> reply = SEARCH.onSlot(slot)
                 .send(cluster.peers(), nodeId, request)

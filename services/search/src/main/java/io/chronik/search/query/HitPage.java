@@ -2,7 +2,7 @@ package io.chronik.search.query;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Json;
 import io.chronik.search.mapping.RecordAddress;
@@ -13,7 +13,7 @@ import io.chronik.search.query.request.ResponseBudget;
 import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.HitIds;
 import io.chronik.search.query.scope.SearchScope;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,8 +30,8 @@ record HitPage(SearchScope scope, TopicSource log, SortOrder order, HitFormat fo
     ///
     /// @param topics the topics of the scope, as the caller sees them
     /// @param queries one for each topic, for highlighting
-    List<Json.Raw> read(List<SortOrder.Row> rows, List<SourceTopic> topics, List<Query> queries) throws IOException {
-        Map<TopicIndex, Map<Integer, NavigableMap<Long, Integer>>> ranks = new HashMap<>();
+    List<Json.Raw> read(List<SortOrder.Row> rows, List<ScannedTopic> topics, List<Query> queries) throws IOException {
+        Map<SearchedTopic, Map<Integer, NavigableMap<Long, Integer>>> ranks = new HashMap<>();
         for (int rank = 0; rank < rows.size(); rank++) {
             RecordAddress address =
                     RecordAddress.of(scope.reader(), rows.get(rank).doc());
@@ -42,7 +42,7 @@ record HitPage(SearchScope scope, TopicSource log, SortOrder order, HitFormat fo
         Map<Integer, Json.Raw> hits = new TreeMap<>();
         ResponseBudget budget = new ResponseBudget();
         for (int i = 0; i < topics.size(); i++) {
-            TopicIndex topic = scope.topics().get(i);
+            SearchedTopic topic = scope.topics().get(i);
             var partitions = ranks.get(topic);
             if (partitions == null) continue;
             var writer = format.writer(topic.view(), queries.get(i), log.decoder());

@@ -1,6 +1,6 @@
 package io.chronik.search.query;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.Gap;
@@ -9,7 +9,7 @@ import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.RecordAddress;
 import io.chronik.search.mapping.RecordText;
 import io.chronik.search.query.hit.HitReader;
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.scope.FieldAccess;
 import io.chronik.search.query.scope.FieldRef;
 import java.io.IOException;
@@ -39,7 +39,7 @@ import org.apache.lucene.util.Bits;
 /// a field is shown if the caller can decode a sample record that has it.
 ///
 /// @param log reads as the caller
-record ReadableFields(IndexView index, TopicSource log, SourceTopic topic, Deadline deadline) implements FieldAccess {
+record ReadableFields(IndexView index, TopicSource log, ScannedTopic topic, SearchDeadline deadline) implements FieldAccess {
     private static final Set<String> OF_NO_SCHEMA =
             Set.of(Mapping.PARTITION, Mapping.OFFSET, Mapping.TIMESTAMP, Mapping.KEY, Mapping.VALUE, Mapping.OVERFLOW);
 

@@ -2,7 +2,7 @@ package io.chronik.search.query;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.history.Fate;
 import io.chronik.api.history.LogFacts;
 import io.chronik.api.history.LogPosition;
@@ -14,7 +14,7 @@ import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.protocol.LogSource;
 import io.chronik.search.query.ranking.SortOrder;
 import io.chronik.search.query.request.Element;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
 import java.util.Arrays;
@@ -45,7 +45,7 @@ record ScrollState(
         if (ends.size() != epochs.size()) throw new IllegalArgumentException("each end needs an epoch");
     }
 
-    static ScrollState start(SourceTopic topic, LogSource logs) {
+    static ScrollState start(ScannedTopic topic, LogSource logs) {
         List<LogPosition> ends = facts(topic, topic.partitionCount(), logs).stream()
                 .map(log -> log.positionAt(log.leader().stableOffset()))
                 .toList();
@@ -72,7 +72,7 @@ record ScrollState(
     /// Whether the view has all records that the scroll must return.
     ///
     /// @throws SearchRefused if the log no longer has the history that the earlier pages have read
-    boolean isCoveredBy(IndexView view, SourceTopic topic, LogSource logs) {
+    boolean isCoveredBy(IndexView view, ScannedTopic topic, LogSource logs) {
         if (!topic.id().equals(topicId) || topic.partitionCount() < ends.size())
             throw SearchRefused.scrollLost(topic.name(), "it has been deleted or restored");
         boolean isCovered = true;
@@ -99,7 +99,7 @@ record ScrollState(
     /// The state after a page from this index, whose query has been compiled.
     ///
     /// @throws SearchRefused if records match or sort otherwise than on the earlier pages
-    ScrollState after(TopicIndex topic, SortOrder order) throws IOException {
+    ScrollState after(SearchedTopic topic, SortOrder order) throws IOException {
         IndexView view = topic.view();
         Map<String, String> allReadings = new TreeMap<>(readings);
         view.readings().forEach((what, result) -> {
@@ -124,7 +124,7 @@ record ScrollState(
         return SearchRefused.scrollLost(view.topic(), "the type of " + Element.quote(field) + " has changed");
     }
 
-    private static List<LogFacts> facts(SourceTopic topic, int partitions, LogSource logs) {
+    private static List<LogFacts> facts(ScannedTopic topic, int partitions, LogSource logs) {
         List<LogFacts> facts = logs.facts(topic.id(), topic.partitions().subList(0, partitions));
         if (facts.size() < partitions) throw notYet(topic.name(), "a partition has no leader");
         return facts.stream()

@@ -1,6 +1,6 @@
 package io.chronik.search.query;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Json;
 import io.chronik.search.mapping.IndexView;
@@ -12,12 +12,12 @@ import io.chronik.search.query.ranking.Retrieval;
 import io.chronik.search.query.ranking.Retrievers;
 import io.chronik.search.query.ranking.ScoreRanking;
 import io.chronik.search.query.ranking.SortOrder;
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.request.ResponseBudget;
 import io.chronik.search.query.scope.MatchedDocs;
 import io.chronik.search.query.scope.SearchScope;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,7 +87,7 @@ final class SearchRun {
         aggregations = Aggregations.of(scope, request);
         format = new HitFormat(request, scope.deadline());
         if (scope.deadline().isShortened())
-            scope.warn("[timeout] was lowered to the limit of " + Deadline.MAX_TIMEOUT_MS / 1_000 + "s.");
+            scope.warn("[timeout] was lowered to the limit of " + SearchDeadline.MAX_TIMEOUT_MS / 1_000 + "s.");
     }
 
     private static int countLimit(Element option) {
@@ -99,7 +99,7 @@ final class SearchRun {
     }
 
     /// @param topics the topics of the scope, as the caller sees them
-    String respond(TopicSource log, List<SourceTopic> topics) throws IOException {
+    String respond(TopicSource log, List<ScannedTopic> topics) throws IOException {
         Retrieval retrieval = new Retrievers(scope, from + size).compile(request);
         Map<String, String> scroll = views.scrollAfter(scope.topics(), order);
         Found found = find(retrieval);
@@ -160,7 +160,7 @@ final class SearchRun {
 
     private Map<String, Object> status(int removedHits, Map<String, String> scroll) {
         List<String> building = scope.topics().stream()
-                .map(TopicIndex::view)
+                .map(SearchedTopic::view)
                 .filter(index -> !index.isReady())
                 .map(IndexView::topic)
                 .toList();

@@ -1,13 +1,13 @@
 package io.chronik.search.query;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.http.protocol.Pause;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.protocol.SearchContext;
 import io.chronik.search.query.ranking.SortOrder;
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,14 +26,14 @@ final class SearchViews implements AutoCloseable {
     private static final Duration SCROLL_PAUSE = Duration.ofMillis(100);
 
     private final IndexView.Source indexes;
-    private final List<SourceTopic> topics;
-    private final Deadline deadline;
+    private final List<ScannedTopic> topics;
+    private final SearchDeadline deadline;
     private final Element context;
     private final List<IndexView> views = new ArrayList<>();
     private final Map<String, ScrollState> scroll = new TreeMap<>();
     private boolean mayHaveHalfTransaction;
 
-    SearchViews(IndexView.Source indexes, List<SourceTopic> topics, Element request, Deadline deadline) {
+    SearchViews(IndexView.Source indexes, List<ScannedTopic> topics, Element request, SearchDeadline deadline) {
         this.indexes = indexes;
         this.topics = topics;
         this.deadline = deadline;
@@ -55,7 +55,7 @@ final class SearchViews implements AutoCloseable {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long startMs = deadline.elapsedMs();
             reopen();
-            if (!isPart && topics.stream().mapToInt(SourceTopic::partitionCount).sum() < 2) return;
+            if (!isPart && topics.stream().mapToInt(ScannedTopic::partitionCount).sum() < 2) return;
             long ageMs =
                     views.stream().mapToLong(IndexView::transactionAgeMs).min().orElse(Long.MAX_VALUE);
             // Each of the two clocks rounds to milliseconds.
@@ -67,7 +67,7 @@ final class SearchViews implements AutoCloseable {
     }
 
     private void openPage(Element earlier) {
-        for (SourceTopic topic : topics)
+        for (ScannedTopic topic : topics)
             scroll.put(
                     topic.name(),
                     earlier.find(topic.name())
@@ -88,7 +88,7 @@ final class SearchViews implements AutoCloseable {
 
     private void reopen() {
         close();
-        for (SourceTopic topic : topics) {
+        for (ScannedTopic topic : topics) {
             views.add(indexes.open(topic.name()));
             // The topic was deleted and created again, and the index is that of the old one.
             if (!views.getLast().topicId().equals(topic.id())) throw Searches.notFound(topic.name());
@@ -100,9 +100,9 @@ final class SearchViews implements AutoCloseable {
     }
 
     /// What the next page must agree with, by topic. Empty unless the search is a page of a scroll.
-    Map<String, String> scrollAfter(List<TopicIndex> searched, SortOrder order) throws IOException {
+    Map<String, String> scrollAfter(List<SearchedTopic> searched, SortOrder order) throws IOException {
         Map<String, String> states = new TreeMap<>();
-        for (TopicIndex topic : scroll.isEmpty() ? List.<TopicIndex>of() : searched)
+        for (SearchedTopic topic : scroll.isEmpty() ? List.<SearchedTopic>of() : searched)
             states.put(
                     topic.view().topic(),
                     state(topic.view()).after(topic, order).format());

@@ -1,6 +1,6 @@
 package io.chronik.search.query;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.Json;
@@ -8,7 +8,7 @@ import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.SearchContext;
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.request.Numbers;
 import io.chronik.search.query.scope.EmptyIndex;
@@ -40,8 +40,8 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
     public SearchResponse.Reply search(TopicSource log, boolean readsAllSchemas, List<String> topics, String body) {
         try {
             Element request = SearchRun.parse(body);
-            Deadline deadline = new Deadline(clock, request.find("timeout"), fixedNowMs(request));
-            List<SourceTopic> readable = new ArrayList<>();
+            SearchDeadline deadline = new SearchDeadline(clock, request.find("timeout"), fixedNowMs(request));
+            List<ScannedTopic> readable = new ArrayList<>();
             for (String topic : new TreeSet<>(topics))
                 readable.add(log.find(topic).orElseThrow(() -> notFound(topic)));
             try (var views = new SearchViews(indexes, readable, request, deadline)) {
@@ -73,7 +73,7 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
 
     /// @param log reads in the caller's name; null if the caller may read all schemas
     public SearchResponse.Reply mapping(@Nullable TopicSource log, List<String> topics) {
-        Deadline deadline = new Deadline(clock, Optional.empty(), Optional.empty());
+        SearchDeadline deadline = new SearchDeadline(clock, Optional.empty(), Optional.empty());
         Map<String, Object> response = new TreeMap<>();
         for (String topic : topics) {
             try (IndexView index = indexes.open(topic)) {

@@ -203,7 +203,7 @@ class DamagedIndexTest {
     }
 
     private Path file(IndexSpec spec) {
-        return IndexFiles.list(directory(spec)).stream()
+        return ClosedIndexFiles.list(directory(spec)).stream()
                 .filter(path -> path.getFileName().toString().contains(spec.topic()))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();

@@ -92,7 +92,7 @@ class ErasureTest {
                 if (i == 1) topics.deleteBefore("t", 0, 1);
                 work(store, indexer, context, i * 10_000L);
             }
-            assertThat(IndexFiles.list(path))
+            assertThat(ClosedIndexFiles.list(path))
                     .filteredOn(file -> file.toString().endsWith(".si"))
                     .hasSize(25);
             assertThat(hasValue(path)).isTrue();
@@ -129,7 +129,7 @@ class ErasureTest {
     }
 
     private static boolean hasValue(Path path) throws IOException {
-        for (Path file : IndexFiles.list(path)) {
+        for (Path file : ClosedIndexFiles.list(path)) {
             if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("zq.erased@example.org")) return true;
         }
         return false;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.protocol.Json;
 import io.chronik.search.MemoryLogs;
 import io.chronik.search.embedding.LoopbackEndpoint;
@@ -124,7 +124,7 @@ class IndexesTest {
         assign();
 
         // Then
-        eventually(() -> assertThat(IndexFiles.list(root)).containsExactly(foreign));
+        eventually(() -> assertThat(ClosedIndexFiles.list(root)).containsExactly(foreign));
         assertThatThrownBy(() -> indexes.open("t")).hasMessageContaining("does not keep it");
     }
 
@@ -237,7 +237,7 @@ class IndexesTest {
     @Test
     void badRecordsAreCountedAndTheRestIsIndexed() {
         // Given
-        SourceTopic topic = topics.create("t", 1);
+        ScannedTopic topic = topics.create("t", 1);
         var vectors = new IndexSpec.Vectors("v", List.of(), Optional.empty(), "cosine");
         specs = List.of(new IndexSpec("t", topic.id(), false, "keyword", List.of(), Optional.of(vectors)));
 
@@ -421,7 +421,7 @@ class IndexesTest {
             }
             return;
         }
-        Path file = IndexFiles.list(index).stream()
+        Path file = ClosedIndexFiles.list(index).stream()
                 .filter(path -> path.getFileName().toString().contains(how[1]))
                 .findFirst()
                 .orElseThrow();

@@ -3,9 +3,9 @@ package io.chronik.search.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.record.PartitionSource;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
@@ -156,19 +156,19 @@ final class SimulatedTopic implements TopicSource, LogSource {
     }
 
     @Override
-    public List<SourceTopic> topics() {
-        return List.of(new SourceTopic("t", id, logs.size(), false, true));
+    public List<ScannedTopic> topics() {
+        return List.of(new ScannedTopic("t", id, logs.size(), false, true));
     }
 
     @Override
-    public Optional<SourceTopic> find(String name) {
+    public Optional<ScannedTopic> find(String name) {
         return Optional.of(topics().getFirst());
     }
 
     @Override
-    public List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions) {
+    public List<PartitionRange> ranges(ScannedTopic topic, Collection<Integer> partitions) {
         return partitions.stream()
-                .map(partition -> new OffsetRange(
+                .map(partition -> new PartitionRange(
                         partition, online(partition).start, online(partition).end()))
                 .toList();
     }
@@ -196,18 +196,18 @@ final class SimulatedTopic implements TopicSource, LogSource {
     }
 
     @Override
-    public OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs) {
+    public OptionalLong firstAtOrAfter(ScannedTopic topic, int partition, long timestampMs) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public List<OffsetRange> between(SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs) {
+    public List<PartitionRange> between(ScannedTopic topic, List<PartitionRange> ranges, long firstMs, long lastMs) {
         throw new UnsupportedOperationException();
     }
 
     /// `maxBytes` is the number of batches.
     @Override
-    public RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
+    public CommittedRecords read(ScannedTopic topic, PartitionRange range, int maxBytes) {
         Log log = online(range.partition());
         if (range.start() < log.start || range.start() >= log.end())
             throw new Failure("out of range", new OffsetOutOfRangeException("out of range"));
@@ -217,7 +217,7 @@ final class SimulatedTopic implements TopicSource, LogSource {
                 .limit(maxBytes)
                 .forEach(batch -> bytes.writeBytes(Utils.toArray(encode(batch).buffer())));
         MemoryRecords batches = MemoryRecords.readableRecords(ByteBuffer.wrap(bytes.toByteArray()));
-        return new RecordCursor("t", range, new PartitionSource.Chunk(batches, List.of(), log.start));
+        return new CommittedRecords("t", range, new PartitionSource.Chunk(batches, List.of(), log.start));
     }
 
     @Override

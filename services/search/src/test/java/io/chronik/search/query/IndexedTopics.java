@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.SchemaCache;
 import io.chronik.api.history.LogFacts;
@@ -141,7 +141,7 @@ final class IndexedTopics implements IndexView.Source {
         /// How many of the next views get a transaction while they are opened.
         int racingTransactions;
 
-        private final SourceTopic source;
+        private final ScannedTopic source;
         private final Analyzer analyzer;
         private final Optional<VectorField> vectors;
         private final RecordMapper mapper;
@@ -149,7 +149,7 @@ final class IndexedTopics implements IndexView.Source {
         private final long[] ends = new long[3];
         private DirectoryReader reader;
 
-        private Topic(SourceTopic source, String analyzerName, Optional<VectorField> vectors) {
+        private Topic(ScannedTopic source, String analyzerName, Optional<VectorField> vectors) {
             this.source = source;
             this.vectors = vectors;
             analyzer = Analyzers.named(analyzerName);

@@ -13,7 +13,7 @@ import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 import org.jspecify.annotations.Nullable;
 
-/// Tells JLine when a statement is complete, and what to offer for Tab. [Completions] does the matching, because
+/// Tells JLine when a statement is complete, and what to offer for Tab. [ShellCompletions] does the matching, because
 /// `demo-o` must find `"demo-orders"`.
 final class ShellInput implements Parser, Completer, CompletionMatcher {
     private record Line(String line, int cursor, String word) implements CompletingParsedLine {
@@ -48,10 +48,10 @@ final class ShellInput implements Parser, Completer, CompletionMatcher {
         }
     }
 
-    private final Completions completions;
-    private Completions.Offer offer = new Completions.Offer("", List.of());
+    private final ShellCompletions completions;
+    private ShellCompletions.Offer offer = new ShellCompletions.Offer("", List.of());
 
-    ShellInput(Completions completions) {
+    ShellInput(ShellCompletions completions) {
         this.completions = completions;
     }
 

@@ -75,8 +75,8 @@ final class SqlShell {
     }
 
     private LineReader reader(LineReaderBuilder builder) {
-        ShellInput input = new ShellInput(new Completions(
-                () -> names("SHOW TABLES"), topic -> names("DESCRIBE " + Completions.quotedIfNeeded(topic))));
+        ShellInput input = new ShellInput(new ShellCompletions(
+                () -> names("SHOW TABLES"), topic -> names("DESCRIBE " + ShellCompletions.quotedIfNeeded(topic))));
         HistoryFile.location(System.getenv()).ifPresent(file -> {
             try {
                 HistoryFile.prepare(file);
@@ -137,7 +137,7 @@ final class SqlShell {
     }
 
     private static String table(String argument) {
-        return argument.contains("\"") ? argument : Completions.quotedIfNeeded(argument);
+        return argument.contains("\"") ? argument : ShellCompletions.quotedIfNeeded(argument);
     }
 
     private void execute(String text, int width) throws IOException {

@@ -2,7 +2,7 @@ package io.chronik.sql.engine;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlQuery;
@@ -270,7 +270,7 @@ final class QueryBinder {
         return sql;
     }
 
-    private static String describe(SourceTopic topic, ScanBounds bounds) {
+    private static String describe(ScannedTopic topic, ScanBounds bounds) {
         List<Integer> partitions =
                 topic.partitions().stream().filter(bounds.partitions()::test).toList();
         String which = partitions.size() == topic.partitionCount()

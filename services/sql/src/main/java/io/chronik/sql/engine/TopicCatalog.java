@@ -1,6 +1,6 @@
 package io.chronik.sql.engine;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.Json;
@@ -58,7 +58,7 @@ record TopicCatalog(TopicSource source, TopicTables tables, QueryDatabase databa
     private Stream<String> names() {
         return source.topics().stream()
                 .filter(topic -> topic.isReadable() && !topic.isInternal())
-                .map(SourceTopic::name);
+                .map(ScannedTopic::name);
     }
 
     /// The topics share the bytes that are read to find columns, so that a list of many does not take long.

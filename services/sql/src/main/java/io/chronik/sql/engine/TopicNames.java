@@ -1,6 +1,6 @@
 package io.chronik.sql.engine;
 
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlError;
@@ -72,7 +72,7 @@ final class TopicNames {
             denied = e;
         }
         List<String> similar = source.topics().stream()
-                .map(SourceTopic::name)
+                .map(ScannedTopic::name)
                 .filter(topic -> SqlNames.fold(topic).equals(SqlNames.fold(name)))
                 .toList();
         if (denied != null && (similar.isEmpty() || similar.contains(name))) throw denied;

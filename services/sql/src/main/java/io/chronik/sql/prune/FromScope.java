@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 record FromScope(List<Relation> relations, boolean mergesNames, boolean isComplete) {
     static final FromScope UNKNOWN = new FromScope(List.of(), false, false);
 
-    record Relation(String alias, Lineage lineage) {}
+    record Relation(String alias, ColumnLineage lineage) {}
 
-    static FromScope of(String alias, Lineage lineage) {
+    static FromScope of(String alias, ColumnLineage lineage) {
         return new FromScope(List.of(new Relation(alias, lineage)), false, true);
     }
 
@@ -27,10 +27,10 @@ record FromScope(List<Relation> relations, boolean mergesNames, boolean isComple
                 isComplete && other.isComplete);
     }
 
-    List<Lineage.Origin> originsOf(SyntaxNode expression) {
+    List<ColumnLineage.Origin> originsOf(SyntaxNode expression) {
         List<String> names = expression.columnNames();
         if (names.isEmpty() || names.size() > 2 || (names.size() == 1 && mergesNames)) return List.of();
-        List<Lineage.Column> found = relations.stream()
+        List<ColumnLineage.Column> found = relations.stream()
                 .filter(relation -> names.size() == 1 || relation.alias().equals(names.getFirst()))
                 .flatMap(relation -> relation.lineage().find(names.getLast()).stream())
                 .toList();
@@ -38,16 +38,16 @@ record FromScope(List<Relation> relations, boolean mergesNames, boolean isComple
     }
 
     /// The columns of `*`, or of `alias.*` if `alias` is not empty.
-    Lineage star(String alias) {
+    ColumnLineage star(String alias) {
         List<Relation> chosen = relations.stream()
                 .filter(relation -> alias.isEmpty() || relation.alias().equals(alias))
                 .toList();
-        if (mergesNames || !isComplete || (!alias.isEmpty() && chosen.size() != 1)) return Lineage.UNKNOWN;
-        List<Lineage.Column> columns = new ArrayList<>();
+        if (mergesNames || !isComplete || (!alias.isEmpty() && chosen.size() != 1)) return ColumnLineage.UNKNOWN;
+        List<ColumnLineage.Column> columns = new ArrayList<>();
         for (Relation relation : chosen) {
             columns.addAll(relation.lineage().columns());
-            if (!relation.lineage().isComplete()) return Lineage.of(columns, false);
+            if (!relation.lineage().isComplete()) return ColumnLineage.of(columns, false);
         }
-        return Lineage.of(columns, true);
+        return ColumnLineage.of(columns, true);
     }
 }

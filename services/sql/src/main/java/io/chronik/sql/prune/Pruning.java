@@ -43,7 +43,7 @@ public final class Pruning {
     private final ConstantPrinter printer;
     private final Map<Constant, BigDecimal> values;
     private final Set<Constant> missing = new LinkedHashSet<>();
-    private final Map<SyntaxNode, List<Lineage.Scan>> scans = new HashMap<>();
+    private final Map<SyntaxNode, List<ColumnLineage.Scan>> scans = new HashMap<>();
     private int steps;
 
     private Pruning(SyntaxNode statement, TableReferences references, Facts facts, Map<Constant, BigDecimal> values) {
@@ -63,7 +63,7 @@ public final class Pruning {
         if (pruning.steps > MAX_STEPS) return new HashMap<>();
         Map<SyntaxNode, ScanBounds> bounds = new HashMap<>();
         pruning.scans.forEach((table, all) -> bounds.put(
-                table, Bounds.any(all.stream().map(scan -> scan.bounds).toList())));
+                table, BoundsAlgebra.any(all.stream().map(scan -> scan.bounds).toList())));
         return bounds;
     }
 
@@ -78,15 +78,15 @@ public final class Pruning {
         node.parts().stream().filter(part -> !done.contains(part)).forEach(this::visit);
     }
 
-    private Lineage query(SyntaxNode query) {
-        if (++steps > MAX_STEPS) return Lineage.UNKNOWN;
-        Lineage lineage = Lineage.UNKNOWN;
+    private ColumnLineage query(SyntaxNode query) {
+        if (++steps > MAX_STEPS) return ColumnLineage.UNKNOWN;
+        ColumnLineage lineage = ColumnLineage.UNKNOWN;
         if (query.type().equals("SELECT_NODE")) {
             lineage = select(query);
         } else if (query.text("setop_type").equals("UNION") && query.isSet("setop_all")) {
             lineage = query.list("children").stream()
                     .map(this::query)
-                    .reduce(Lineage::followedBy)
+                    .reduce(ColumnLineage::followedBy)
                     .orElse(lineage);
             visitExcept(query, query.list("children"));
         } else {
@@ -94,47 +94,47 @@ public final class Pruning {
         }
         boolean keepsRows = query.list("modifiers").stream()
                 .allMatch(each -> ROW_KEEPING_MODIFIERS.contains(each.type()) && !each.has("distinct_on_targets"));
-        return keepsRows ? lineage : Lineage.UNKNOWN;
+        return keepsRows ? lineage : ColumnLineage.UNKNOWN;
     }
 
-    private Lineage select(SyntaxNode select) {
+    private ColumnLineage select(SyntaxNode select) {
         FromScope scope = from(select.child("from_table"));
         visitExcept(select, List.of(select.child("from_table")));
         // USING SAMPLE comes before WHERE.
-        if (select.has("sample")) return Lineage.UNKNOWN;
+        if (select.has("sample")) return ColumnLineage.UNKNOWN;
         narrow(scope, scope, select.child("where_clause"));
         boolean combinesRows = Stream.of("group_expressions", "group_sets", "having", "qualify")
                         .anyMatch(select::has)
                 || !select.text("aggregate_handling").equals("STANDARD_HANDLING")
                 || select.withoutSubqueries().stream()
                         .anyMatch(node -> node.expressionClass().equals("WINDOW"));
-        return combinesRows ? Lineage.UNKNOWN : project(select.list("select_list"), scope);
+        return combinesRows ? ColumnLineage.UNKNOWN : project(select.list("select_list"), scope);
     }
 
-    private static Lineage project(List<SyntaxNode> items, FromScope scope) {
-        List<Lineage.Column> columns = new ArrayList<>();
+    private static ColumnLineage project(List<SyntaxNode> items, FromScope scope) {
+        List<ColumnLineage.Column> columns = new ArrayList<>();
         for (SyntaxNode item : items) {
-            Lineage part = project(item, scope);
+            ColumnLineage part = project(item, scope);
             columns.addAll(part.columns());
-            if (!part.isComplete()) return Lineage.of(columns, false);
+            if (!part.isComplete()) return ColumnLineage.of(columns, false);
         }
-        return Lineage.of(columns, true);
+        return ColumnLineage.of(columns, true);
     }
 
-    private static Lineage project(SyntaxNode item, FromScope scope) {
+    private static ColumnLineage project(SyntaxNode item, FromScope scope) {
         if (item.expressionClass().equals("STAR")) {
             boolean isPlain =
                     !item.isSet("columns") && item.parts().isEmpty() && !item.has("exclude_list") && !item.has("alias");
-            return isPlain ? scope.star(SqlNames.fold(item.text("relation_name"))) : Lineage.UNKNOWN;
+            return isPlain ? scope.star(SqlNames.fold(item.text("relation_name"))) : ColumnLineage.UNKNOWN;
         }
         boolean expands = item.withoutSubqueries().stream()
                 .anyMatch(node ->
                         node.expressionClass().equals("STAR") || EXPANDING_FUNCTIONS.contains(node.functionName()));
-        if (expands || (!item.has("alias") && item.columnNames().isEmpty())) return Lineage.UNKNOWN;
+        if (expands || (!item.has("alias") && item.columnNames().isEmpty())) return ColumnLineage.UNKNOWN;
         String name = item.has("alias")
                 ? SqlNames.fold(item.text("alias"))
                 : item.columnNames().getLast();
-        return new Lineage(List.of(new Lineage.Column(name, scope.originsOf(item))), true);
+        return new ColumnLineage(List.of(new ColumnLineage.Column(name, scope.originsOf(item))), true);
     }
 
     private FromScope from(SyntaxNode table) {
@@ -150,19 +150,19 @@ public final class Pruning {
         return table.has("sample") ? FromScope.UNKNOWN : scope;
     }
 
-    private static FromScope named(SyntaxNode table, Lineage lineage) {
+    private static FromScope named(SyntaxNode table, ColumnLineage lineage) {
         return FromScope.of(TableReferences.aliasOf(table), lineage.renamed(table.texts("column_name_alias")));
     }
 
-    private Lineage table(SyntaxNode table) {
+    private ColumnLineage table(SyntaxNode table) {
         Optional<SyntaxNode> cte = references.definitionOf(table);
         if (cte.isPresent())
             return query(cte.get().child("query_node")).renamed(cte.get().texts("aliases"));
         Optional<List<String>> columns = facts.columnsOf(table);
-        if (columns.isEmpty() || ++steps > MAX_STEPS) return Lineage.UNKNOWN;
-        Lineage.Scan scan = new Lineage.Scan();
+        if (columns.isEmpty() || ++steps > MAX_STEPS) return ColumnLineage.UNKNOWN;
+        ColumnLineage.Scan scan = new ColumnLineage.Scan();
         scans.computeIfAbsent(table, _ -> new ArrayList<>()).add(scan);
-        return Lineage.ofTopic(scan, columns.get());
+        return ColumnLineage.ofTopic(scan, columns.get());
     }
 
     private FromScope join(SyntaxNode join) {
@@ -192,10 +192,10 @@ public final class Pruning {
         side.relations().stream()
                 .flatMap(relation -> relation.lineage().columns().stream())
                 .flatMap(column -> column.origins().stream())
-                .map(Lineage.Origin::scan)
+                .map(ColumnLineage.Origin::scan)
                 .distinct()
-                .forEach(scan -> scan.bounds = Bounds.every(
-                        List.of(scan.bounds, new Condition(visible, scan, this::valueOf).bounds(condition, true))));
+                .forEach(scan -> scan.bounds = BoundsAlgebra.every(
+                        List.of(scan.bounds, new ConditionBounds(visible, scan, this::valueOf).bounds(condition, true))));
     }
 
     private Optional<BigDecimal> valueOf(SyntaxNode expression, Constant.Unit unit) {

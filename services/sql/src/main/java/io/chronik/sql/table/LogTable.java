@@ -2,9 +2,9 @@ package io.chronik.sql.table;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.RecordKeys;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.DataType;
 import io.chronik.sql.message.SqlStats;
@@ -42,13 +42,13 @@ final class LogTable implements TopicTable {
     private static final Set<String> FIXED_NAMES =
             TableColumn.FIXED.stream().map(TableColumn::name).collect(Collectors.toUnmodifiableSet());
 
-    private final SourceTopic topic;
+    private final ScannedTopic topic;
     private final TableContext context;
     private final LogReads reads;
     private final Set<String> copyNotes = new ConcurrentSkipListSet<>();
 
     /// What the SQL texts of this run read from the log.
-    private final List<OffsetRange> scanned = new ArrayList<>();
+    private final List<PartitionRange> scanned = new ArrayList<>();
 
     private int comparedRevision;
     private boolean avoidsCopies;
@@ -57,14 +57,14 @@ final class LogTable implements TopicTable {
     private volatile @Nullable ScanLayout layout;
     private volatile ScanCounters counters = new ScanCounters();
 
-    LogTable(SourceTopic topic, TableContext context) {
+    LogTable(ScannedTopic topic, TableContext context) {
         this.topic = topic;
         this.context = context;
         reads = context.reads();
     }
 
     @Override
-    public SourceTopic topic() {
+    public ScannedTopic topic() {
         return topic;
     }
 
@@ -100,9 +100,9 @@ final class LogTable implements TopicTable {
     @Override
     public String selectLatest(ScanBounds bounds, Predicate<String> isMentioned) {
         SampledTopic sample = sample(_ -> true);
-        List<OffsetRange> ranges = new ArrayList<>();
+        List<PartitionRange> ranges = new ArrayList<>();
         long firstMs = bounds.timestamps().first();
-        for (OffsetRange range : sample.ranges()) {
+        for (PartitionRange range : sample.ranges()) {
             if (range.isEmpty()) continue;
             OptionalLong first = firstMs <= 0
                     ? OptionalLong.of(range.start())
@@ -121,7 +121,7 @@ final class LogTable implements TopicTable {
     }
 
     @Override
-    public String selectForCopy(OffsetRange range) {
+    public String selectForCopy(PartitionRange range) {
         SampledTopic sample = sample(partition -> partition == range.partition());
         List<ScanColumn> all = new ArrayList<>(mentioned(_ -> true));
         all.add(ScanColumn.TOMBSTONE);
@@ -323,11 +323,11 @@ final class LogTable implements TopicTable {
         return sample;
     }
 
-    private SampledTopic open(List<OffsetRange> fixed, Collection<Integer> partitions) {
+    private SampledTopic open(List<PartitionRange> fixed, Collection<Integer> partitions) {
         boolean keepsRecords = context.cut().fix(topic);
-        List<OffsetRange> ranges = new ArrayList<>(fixed);
+        List<PartitionRange> ranges = new ArrayList<>(fixed);
         if (!partitions.isEmpty()) ranges.addAll(reads.call(source -> source.ranges(topic, partitions)));
-        ranges.sort(Comparator.comparingInt(OffsetRange::partition));
+        ranges.sort(Comparator.comparingInt(PartitionRange::partition));
         return new SampledTopic(
                 reads,
                 topic,
@@ -336,12 +336,12 @@ final class LogTable implements TopicTable {
                 wanted -> keepsRecords ? context.copies().logs(topic, wanted) : List.of());
     }
 
-    private List<OffsetRange> within(SampledTopic sample, ScanBounds bounds) {
+    private List<PartitionRange> within(SampledTopic sample, ScanBounds bounds) {
         ScanBounds.Interval offsets = bounds.offsets();
         ScanBounds.Interval times = bounds.timestamps();
         if (offsets.isEmpty() || times.isEmpty()) return List.of();
         long end = offsets.last() == Long.MAX_VALUE ? Long.MAX_VALUE : offsets.last() + 1;
-        List<OffsetRange> ranges = sample.ranges().stream()
+        List<PartitionRange> ranges = sample.ranges().stream()
                 .filter(range -> bounds.partitions().test(range.partition()))
                 .map(range -> range.from(offsets.first()).before(end))
                 .filter(range -> !range.isEmpty())
@@ -360,12 +360,12 @@ final class LogTable implements TopicTable {
     }
 
     private String union(
-            SampledTopic sample, List<OffsetRange> ranges, List<ScanColumn> needed, Predicate<String> isMentioned) {
+            SampledTopic sample, List<PartitionRange> ranges, List<ScanColumn> needed, Predicate<String> isMentioned) {
         StringJoiner sql = new StringJoiner(" UNION ALL ");
-        List<OffsetRange> copied = new ArrayList<>();
+        List<PartitionRange> copied = new ArrayList<>();
         if (sample.mayUseSchemas() && !ranges.isEmpty() && !avoidsCopies) {
             // A copy may have been written after transactions ended that are open for this query.
-            List<OffsetRange> stable = ranges.stream()
+            List<PartitionRange> stable = ranges.stream()
                     .map(range -> range.before(reads.call(source -> source.stableOffset(topic, range.partition()))))
                     .filter(range -> !range.isEmpty())
                     .toList();
@@ -385,7 +385,7 @@ final class LogTable implements TopicTable {
                 }
             }
         }
-        List<OffsetRange> rest = OffsetRange.without(ranges, copied);
+        List<PartitionRange> rest = PartitionRange.without(ranges, copied);
         if (!rest.isEmpty() || copied.isEmpty()) sql.add(scan(sample, rest, needed, true));
         return sql.toString();
     }
@@ -424,7 +424,7 @@ final class LogTable implements TopicTable {
         if (isNew) copyNotes.addAll(counts.notes());
     }
 
-    private String scan(SampledTopic sample, List<OffsetRange> ranges, List<ScanColumn> needed, boolean isSplit) {
+    private String scan(SampledTopic sample, List<PartitionRange> ranges, List<ScanColumn> needed, boolean isSplit) {
         scanned.addAll(ranges);
         return context.function().select(new ScanFunction.Scan(sample, ranges, needed, layout(), isSplit, counters));
     }

@@ -1,7 +1,7 @@
 package io.chronik.sql.table;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.history.LogFacts;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,15 +13,15 @@ public interface TableCopies {
     /// Called for each use of a topic, before the query runs. The log supplies the offsets that no result covers.
     ///
     /// @param ranges the offsets that the query needs; a partition can have several ranges
-    List<Replacement> replace(SourceTopic topic, List<OffsetRange> ranges, Use use);
+    List<Replacement> replace(ScannedTopic topic, List<PartitionRange> ranges, Use use);
 
     /// Like [#replace], with the files of the topic's Iceberg table.
-    default List<Replacement> replaceFromIceberg(SourceTopic topic, List<OffsetRange> ranges, IcebergUse use) {
+    default List<Replacement> replaceFromIceberg(ScannedTopic topic, List<PartitionRange> ranges, IcebergUse use) {
         return List.of();
     }
 
     /// What tells whether earlier findings are still true. It lacks the partitions whose leaders do not respond.
-    default List<LogFacts> logs(SourceTopic topic, List<Integer> partitions) {
+    default List<LogFacts> logs(ScannedTopic topic, List<Integer> partitions) {
         return List.of();
     }
 
@@ -42,5 +42,5 @@ public interface TableCopies {
 
     /// @param counts for the records in `range`. They are reported once, however often a query reads that range.
     /// @param beyondDoubleColumns see [ColumnFacts]
-    record Part(OffsetRange range, long records, DecodingCounts counts, List<String> beyondDoubleColumns) {}
+    record Part(PartitionRange range, long records, DecodingCounts counts, List<String> beyondDoubleColumns) {}
 }

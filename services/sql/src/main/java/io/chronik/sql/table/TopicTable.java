@@ -1,7 +1,7 @@
 package io.chronik.sql.table;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 ///
 /// The SQL texts are SELECT statements without parentheses, for the connection of the [TopicTables].
 public interface TopicTable {
-    SourceTopic topic();
+    ScannedTopic topic();
 
     /// [TableColumn#FIXED], then the typed columns.
     List<TableColumn> columns();
@@ -34,7 +34,7 @@ public interface TopicTable {
     String selectLatest(ScanBounds bounds, Predicate<String> isMentioned);
 
     /// Selects one range from the log, for a copy: all [#columns], then [TableColumn#TOMBSTONE].
-    String selectForCopy(OffsetRange range);
+    String selectForCopy(PartitionRange range);
 
     /// What the scans of this table could not decode so far.
     DecodingCounts counts();

@@ -1,6 +1,6 @@
 package io.chronik.sql.time;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.TimeLimits;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.authorization.AdminChange;
@@ -55,7 +55,7 @@ public final class TimeLimitService implements ExtensionService<TimeLimits, Time
                 .toList());
     }
 
-    private List<OffsetRange> narrow(TimeLimits request, OffsetRange range) {
+    private List<PartitionRange> narrow(TimeLimits request, PartitionRange range) {
         var id = new TopicIdPartition(request.topicId(), range.partition(), request.topic());
         PartitionView view =
                 cluster.replicas().readOnly(id).map(ReadOnlyReplica::view).orElse(null);

@@ -1,6 +1,6 @@
 package io.chronik.sql.time;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.read.TimeOrder;
 import java.util.ArrayList;
@@ -15,9 +15,9 @@ record TimePruning(long firstMs, long lastMs) {
     }
 
     /// Offsets that are in no zone are kept.
-    List<OffsetRange> narrow(OffsetRange range, List<TimeOrder.Zone> zones, Lookup lookup) {
-        List<OffsetRange> kept = new ArrayList<>();
-        OffsetRange rest = range;
+    List<PartitionRange> narrow(PartitionRange range, List<TimeOrder.Zone> zones, Lookup lookup) {
+        List<PartitionRange> kept = new ArrayList<>();
+        PartitionRange rest = range;
         for (TimeOrder.Zone zone : zones) {
             if (zone.end() <= rest.start() || zone.start() >= rest.end()) continue;
             long skipFrom = wantedEnd(zone, lookup);
@@ -26,7 +26,7 @@ record TimePruning(long firstMs, long lastMs) {
             rest = rest.from(zone.end());
         }
         kept.add(rest);
-        kept.removeIf(OffsetRange::isEmpty);
+        kept.removeIf(PartitionRange::isEmpty);
         return kept;
     }
 

@@ -43,7 +43,7 @@ class SqlScriptTest {
     @Test
     void anyTextIsDividedAndCompletedWithoutAnError() {
         Random random = new Random(38);
-        Completions completions = new Completions(() -> List.of("t"), _ -> List.of("t"));
+        ShellCompletions completions = new ShellCompletions(() -> List.of("t"), _ -> List.of("t"));
         for (int run = 0; run < 3_000 * Integer.getInteger("test.scale", 1); run++) {
             String text = random.ints(random.nextInt(12), 0, PIECES.size())
                     .mapToObj(PIECES::get)

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.schemas.SchemaType;
 import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.scan.LogReads;
-import io.chronik.sql.table.scan.RecordJson;
+import io.chronik.sql.table.scan.TypedValues;
 import io.chronik.sql.table.scan.TopicSchemas;
 import java.sql.SQLException;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Single quotes stand for double quotes.
 class DeletesTest {
     private final MemoryTopics topics = new MemoryTopics();
-    private final SourceTopic topic = topics.create("t", 1);
+    private final ScannedTopic topic = topics.create("t", 1);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -133,13 +133,13 @@ class DeletesTest {
     }
 
     /// Reads the value twice, because the scanner takes a shortcut for names that it has seen.
-    private RecordJson read(String value, List<String> wanted) {
+    private TypedValues read(String value, List<String> wanted) {
         String struct = "{'type':'struct','optional':true,'fields':["
                 + "{'field':'day','type':'int32','name':'io.debezium.time.Date'},"
                 + "{'field':'n','type':'struct','name':'io.debezium.data.VariableScaleDecimal'}]}";
         append(value.replace("STRUCT", struct).replace('\'', '"').getBytes(UTF_8), "a", "b", "c");
-        var json = new RecordJson(new TopicSchemas(new LogReads(topics), "t"), new MemberPositions(wanted));
-        RecordCursor cursor = topics.read(topic, new OffsetRange(0, 0, 3), 1 << 20);
+        var json = new TypedValues(new TopicSchemas(new LogReads(topics), "t"), new MemberPositions(wanted));
+        CommittedRecords cursor = topics.read(topic, new PartitionRange(0, 0, 3), 1 << 20);
         assertThat(cursor.next() && json.read(cursor)).isTrue();
         boolean isDelete = json.isDelete();
         assertThat(cursor.next() && json.read(cursor)).isTrue();

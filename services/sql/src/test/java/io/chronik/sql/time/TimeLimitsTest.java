@@ -3,9 +3,9 @@ package io.chronik.sql.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.ClusterSource;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.server.TestCluster;
 import java.nio.file.Path;
@@ -60,12 +60,12 @@ class TimeLimitsTest {
 
     private static Scan scan(TestCluster cluster, long firstMs, long lastMs) {
         try (TopicSource source = new ClusterSource(cluster.properties(1))) {
-            SourceTopic topic = source.find("events").orElseThrow();
+            ScannedTopic topic = source.find("events").orElseThrow();
             long wanted = 0;
             long bytes = 0;
-            for (OffsetRange range : source.between(topic, source.ranges(topic, topic.partitions()), firstMs, lastMs)) {
-                for (OffsetRange rest = range; !rest.isEmpty(); ) {
-                    RecordCursor cursor = source.read(topic, rest, 1 << 20);
+            for (PartitionRange range : source.between(topic, source.ranges(topic, topic.partitions()), firstMs, lastMs)) {
+                for (PartitionRange rest = range; !rest.isEmpty(); ) {
+                    CommittedRecords cursor = source.read(topic, rest, 1 << 20);
                     while (cursor.next()) {
                         if (cursor.timestampMs() >= firstMs && cursor.timestampMs() <= lastMs) wanted++;
                     }

@@ -3,7 +3,7 @@ package io.chronik.sql.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.read.TimeOrder;
 import java.util.ArrayList;
@@ -89,8 +89,8 @@ class TimePruningTest {
                 .filter(offset -> timestamps.get((int) offset) >= time)
                 .findFirst();
         BitSet kept = new BitSet();
-        for (OffsetRange range :
-                new TimePruning(first, last).narrow(new OffsetRange(0, 0, timestamps.size()), order.zones(), lookup))
+        for (PartitionRange range :
+                new TimePruning(first, last).narrow(new PartitionRange(0, 0, timestamps.size()), order.zones(), lookup))
             kept.set((int) range.start(), (int) range.end());
         return kept;
     }

@@ -207,6 +207,14 @@ class ArchitectureTest {
     }
 
     @Test
+    void noTwoClassesHaveTheSameName() {
+        assertThat(CLASSES.stream()
+                        .filter(CompiledClass::isTopLevel)
+                        .map(type -> type.name().substring(type.packageName().length() + 1)))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void nothingUsesScalaOrKafkasBroker() {
         assertNoUse(in("io.chronik"), in("scala", "kafka", "org.apache.kafka.server.log", "org.apache.kafka.network"));
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.admin.share.QueueCounts;
 import io.chronik.admin.share.ShareGroupDetails;
 import io.chronik.admin.share.ShareGroupReader;
-import io.chronik.admin.share.ShareGroups;
+import io.chronik.admin.share.ShareGroupLookup;
 import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
@@ -150,7 +150,7 @@ class QueueOperationsTest extends ClusterTestBase {
                     .pollInSameThread()
                     .ignoreException(Failure.class)
                     .untilAsserted(() ->
-                            check.accept(reader.details(List.of(ShareGroups.named(cluster.admin(), group)), 10)
+                            check.accept(reader.details(List.of(ShareGroupLookup.named(cluster.admin(), group)), 10)
                                     .getFirst()));
         }
     }

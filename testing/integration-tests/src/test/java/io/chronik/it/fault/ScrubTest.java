@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.chronik.admin.scan.ClusterSource;
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.cluster.network.LoopbackNetwork;
@@ -226,7 +226,7 @@ class ScrubTest {
 
     private void readAsAQuery(String topic, long offset) {
         try (var source = new ClusterSource(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-            var _ = source.read(source.find(topic).orElseThrow(), new OffsetRange(0, offset, offset + 1), 1);
+            var _ = source.read(source.find(topic).orElseThrow(), new PartitionRange(0, offset, offset + 1), 1);
         }
     }
 

@@ -36,7 +36,7 @@ import io.chronik.tiers.read.RemoteReads;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.load.PartitionLoad;
 import io.chronik.tiers.restore.plan.ClusterPlanner;
-import io.chronik.tiers.restore.plan.LoadedPartitions;
+import io.chronik.tiers.restore.plan.LoadingEnd;
 import io.chronik.tiers.restore.plan.RestoreSource;
 import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.tiers.store.Manifests;
@@ -140,8 +140,8 @@ final class RestoredNode implements RemoteStorage, PartitionPeers {
                 () -> partition.view().log().durableEndOffset()
                         >= partition.view().log().endOffset());
         blocked(load::complete);
-        var loaded = new LoadedPartitions.Loaded(id.topicId(), id.partition(), epoch);
-        commit(new LoadedPartitions(List.of(loaded)).commands(image.current(), true));
+        var loaded = new LoadingEnd.Loaded(id.topicId(), id.partition(), epoch);
+        commit(new LoadingEnd(List.of(loaded)).commands(image.current(), true));
     }
 
     private void repair(PartitionLoad load) {

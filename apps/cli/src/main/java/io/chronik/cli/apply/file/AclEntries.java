@@ -1,7 +1,7 @@
 package io.chronik.cli.apply.file;
 
 import io.chronik.admin.security.ListedAcl;
-import io.chronik.cli.apply.file.Manifest.AclsEntry;
+import io.chronik.cli.apply.file.DeclaredState.AclsEntry;
 import io.chronik.cli.security.acl.AclSyntax;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.protocol.Failure;

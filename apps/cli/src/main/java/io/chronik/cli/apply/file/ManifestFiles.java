@@ -25,7 +25,7 @@ public final class ManifestFiles {
     private ManifestFiles() {}
 
     /// @param paths files, directories, or `-` for standard input
-    public static Manifest read(List<Path> paths) {
+    public static DeclaredState read(List<Path> paths) {
         try {
             Map<Path, List<Tree>> files = new LinkedHashMap<>();
             for (Path path : paths)
@@ -80,7 +80,7 @@ public final class ManifestFiles {
         boolean isJson = EXTENSION.matcher(name).matches()
                 ? !name.matches("(?i).*ml")
                 : JSON_START.matcher(text).lookingAt();
-        List<Tree> documents = isJson ? JsonTrees.parse(name, text) : YamlTrees.parse(name, text);
+        List<Tree> documents = isJson ? JsonTreeParser.parse(name, text) : YamlTrees.parse(name, text);
         // This is what a failed step of a pipeline leaves behind.
         if (text.isBlank()) throw new Failure(name + " is empty; to declare nothing, write []");
         return documents.stream()

@@ -2,16 +2,16 @@ package io.chronik.cli.apply.file;
 
 import io.chronik.admin.security.PrincipalNames;
 import io.chronik.admin.security.Team;
-import io.chronik.cli.apply.file.Manifest.AclsEntry;
-import io.chronik.cli.apply.file.Manifest.ClusterEntry;
-import io.chronik.cli.apply.file.Manifest.GroupEntry;
-import io.chronik.cli.apply.file.Manifest.MembersEntry;
-import io.chronik.cli.apply.file.Manifest.OwnerEntry;
-import io.chronik.cli.apply.file.Manifest.QuotaEntry;
-import io.chronik.cli.apply.file.Manifest.SubjectEntry;
-import io.chronik.cli.apply.file.Manifest.TeamEntry;
-import io.chronik.cli.apply.file.Manifest.TopicEntry;
-import io.chronik.cli.apply.file.Manifest.UserEntry;
+import io.chronik.cli.apply.file.DeclaredState.AclsEntry;
+import io.chronik.cli.apply.file.DeclaredState.ClusterEntry;
+import io.chronik.cli.apply.file.DeclaredState.GroupEntry;
+import io.chronik.cli.apply.file.DeclaredState.MembersEntry;
+import io.chronik.cli.apply.file.DeclaredState.OwnerEntry;
+import io.chronik.cli.apply.file.DeclaredState.QuotaEntry;
+import io.chronik.cli.apply.file.DeclaredState.SubjectEntry;
+import io.chronik.cli.apply.file.DeclaredState.TeamEntry;
+import io.chronik.cli.apply.file.DeclaredState.TopicEntry;
+import io.chronik.cli.apply.file.DeclaredState.UserEntry;
 import io.chronik.cli.security.quota.QuotaLimits;
 import io.chronik.cli.security.quota.QuotaOwner;
 import io.chronik.cli.seed.Seed;
@@ -28,12 +28,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.ScramMechanism;
 
-/// Builds a [Manifest] from entries, and rejects what is wrong without a look at the cluster.
+/// Builds a [DeclaredState] from entries, and rejects what is wrong without a look at the cluster.
 final class ManifestReader {
     private static final List<String> KINDS =
             List.of("topic", "subject", "group", "user", "userGroup", "team", "principal", "quota", "cluster", "owner");
 
-    private final List<Manifest.Declared> entries = new ArrayList<>();
+    private final List<DeclaredState.Declared> entries = new ArrayList<>();
     private final Map<String, Place> names = new HashMap<>();
     private final Map<String, Place> ofRecords = new LinkedHashMap<>();
 
@@ -76,14 +76,14 @@ final class ManifestReader {
                 + String.join(", ", KINDS) + "; this one has " + entry.fields().keySet();
     }
 
-    Manifest manifest() {
+    DeclaredState manifest() {
         List<String> notes = new ArrayList<>();
         ofRecords.forEach((topic, place) -> {
             notes.add(place.say("the records for " + topic + " are ignored; only --seed writes records"));
             if (!names.containsKey("topic " + topic))
                 entries.add(new TopicEntry(place, topic, Optional.empty(), Optional.empty(), Map.of()));
         });
-        return new Manifest(List.copyOf(entries), notes);
+        return new DeclaredState(List.copyOf(entries), notes);
     }
 
     private void owner(Entry entry) {
@@ -204,7 +204,7 @@ final class ManifestReader {
         declare("quota " + owner, new QuotaEntry(place, owner, limits));
     }
 
-    private void declare(String name, Manifest.Declared entry) {
+    private void declare(String name, DeclaredState.Declared entry) {
         Place first = names.putIfAbsent(name, entry.place());
         if (first != null) throw entry.place().failure(name + " is given twice, first in " + first);
         entries.add(entry);

@@ -3,7 +3,7 @@ package io.chronik.cli.apply.file;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.admin.schema.Subjects;
 import io.chronik.admin.schema.migration.CopiedConfig;
-import io.chronik.cli.apply.file.Manifest.SubjectEntry;
+import io.chronik.cli.apply.file.DeclaredState.SubjectEntry;
 import io.chronik.cli.seed.SeedSchema;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.JsonObject;
@@ -63,7 +63,7 @@ final class SubjectEntries {
                         new Failure("compatibility must be one of " + String.join(", ", levels) + ", not " + written));
     }
 
-    private static Manifest.Reference reference(Tree tree) {
+    private static DeclaredState.Reference reference(Tree tree) {
         Entry entry = Entry.of(tree, "a reference");
         entry.allowOnly(List.of("name", "subject", "version", "position"));
         boolean isPosition = entry.has("position");
@@ -71,6 +71,6 @@ final class SubjectEntries {
             throw entry.place().failure("a reference needs either version or position");
         int number = entry.count(isPosition ? "position" : "version", Integer.MAX_VALUE)
                 .orElseThrow();
-        return new Manifest.Reference(entry.text("name"), entry.text("subject"), number, isPosition);
+        return new DeclaredState.Reference(entry.text("name"), entry.text("subject"), number, isPosition);
     }
 }

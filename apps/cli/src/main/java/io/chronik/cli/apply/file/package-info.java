@@ -1,4 +1,4 @@
-/// The files of `chronik apply`. YAML and JSON become a [Tree], from which [ManifestReader] builds a [Manifest].
+/// The files of `chronik apply`. YAML and JSON become a [Tree], from which [ManifestReader] builds a [DeclaredState].
 @NullMarked
 package io.chronik.cli.apply.file;
 

@@ -142,7 +142,7 @@ public final class AdmitCommand extends BaseCommand {
         Collection<String> names = CertificateHosts.all(
                 hosts, formerCertificate().map(CertificateHosts::of).orElse(Set.of()));
         List<X509Certificate> chain =
-                authority.sign(new NodeCertificateRequest(keys.getPublic(), hosts), node, names, now, directory.life());
+                authority.sign(new SigningRequest(keys.getPublic(), hosts), node, names, now, directory.life());
         files.write(ClusterTls.AUTHORITIES, Pem.text(authority.trusted()));
         if (files.read(ClusterTls.SECURITY).isEmpty()) files.write(ClusterTls.SECURITY, SecurityMode.REQUIRED);
         files.write(ClusterTls.CERTIFICATE, Pem.text(chain));

@@ -192,8 +192,8 @@ final class ClusterTlsSetup implements AutoCloseable {
     }
 
     private void certify(Node node, Admin own, NodeCertificates before, CertificateAuthority authority, Terms terms) {
-        NodeCertificateRequest request =
-                NodeCertificateRequest.read(request(own, node.id()), members.clusterId(), node.id());
+        SigningRequest request =
+                SigningRequest.read(request(own, node.id()), members.clusterId(), node.id());
         Set<String> hosts = CertificateHosts.all(
                 request.hosts(),
                 List.of(node.host()),
@@ -233,7 +233,7 @@ final class ClusterTlsSetup implements AutoCloseable {
                 .orElse(Set.of());
     }
 
-    private static PublicKey issuerKey(Node node, NodeCertificateRequest request) {
+    private static PublicKey issuerKey(Node node, SigningRequest request) {
         PublicKey key = request.issuerKey();
         if (key == null) throw new Failure("node " + node.id() + " cannot renew its certificate; upgrade it first");
         return key;

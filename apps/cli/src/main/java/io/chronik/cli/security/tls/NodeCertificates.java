@@ -45,7 +45,7 @@ record NodeCertificates(List<X509Certificate> all) {
     /// Whether they are what `authority` would issue now, and last for longer than `margin`.
     boolean fit(
             CertificateAuthority authority,
-            NodeCertificateRequest request,
+            SigningRequest request,
             Collection<String> hosts,
             Instant now,
             Duration margin) {

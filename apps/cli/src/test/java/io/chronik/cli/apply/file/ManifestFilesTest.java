@@ -28,9 +28,9 @@ class ManifestFilesTest {
         this.directory = directory;
     }
 
-    private List<Manifest.TopicEntry> topics(String text, Charset charset) throws IOException {
+    private List<DeclaredState.TopicEntry> topics(String text, Charset charset) throws IOException {
         return ManifestFiles.read(List.of(Files.writeString(directory.resolve("file"), text, charset)))
-                .all(Manifest.TopicEntry.class);
+                .all(DeclaredState.TopicEntry.class);
     }
 
     @ParameterizedTest

@@ -49,10 +49,10 @@ class CertificateAuthorityTest {
                 + "\n-----END CERTIFICATE REQUEST-----\n";
     }
 
-    private static NodeCertificateRequest request(int node) throws Exception {
+    private static SigningRequest request(int node) throws Exception {
         KeyPair keys = CertificateSigner.newKeys();
-        return NodeCertificateRequest.read(
-                request(keys, keys, NodeCertificateRequest.uri(CLUSTER, node), "a.example", "10.0.0.7"), CLUSTER, node);
+        return SigningRequest.read(
+                request(keys, keys, SigningRequest.uri(CLUSTER, node), "a.example", "10.0.0.7"), CLUSTER, node);
     }
 
     /// PKIX validation for a client that trusts only `anchor`.
@@ -67,7 +67,7 @@ class CertificateAuthorityTest {
     void aNodeGetsACertificateWithItsNamesForItsOwnKey() throws Exception {
         // Given
         CertificateAuthority authority = CertificateAuthority.make(CLUSTER, now);
-        NodeCertificateRequest request = request(7);
+        SigningRequest request = request(7);
 
         // When
         List<X509Certificate> chain =
@@ -128,18 +128,18 @@ class CertificateAuthorityTest {
     void aForgedOrForeignRequestIsRejected() throws Exception {
         KeyPair own = CertificateSigner.newKeys();
         KeyPair other = CertificateSigner.newKeys();
-        String right = NodeCertificateRequest.uri(CLUSTER, 1);
-        assertThatCode(() -> NodeCertificateRequest.read(request(own, own, right), CLUSTER, 1))
+        String right = SigningRequest.uri(CLUSTER, 1);
+        assertThatCode(() -> SigningRequest.read(request(own, own, right), CLUSTER, 1))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> NodeCertificateRequest.read(request(own, other, right), CLUSTER, 1))
+        assertThatThrownBy(() -> SigningRequest.read(request(own, other, right), CLUSTER, 1))
                 .isInstanceOf(Failure.class)
                 .hasMessage("the certificate request of node 1 is not signed with its own key");
-        assertThatThrownBy(() -> NodeCertificateRequest.read(request(own, own, right), CLUSTER, 2))
+        assertThatThrownBy(() -> SigningRequest.read(request(own, own, right), CLUSTER, 2))
                 .hasMessage("the certificate request of node 2 is not for chronik://" + CLUSTER + "/node/2");
-        assertThatThrownBy(() -> NodeCertificateRequest.read("nothing", CLUSTER, 2))
+        assertThatThrownBy(() -> SigningRequest.read("nothing", CLUSTER, 2))
                 .hasMessage("the certificate request of node 2 is not a certificate signing request in PEM format");
         String damaged = request(own, own, right).replaceFirst("[A-Za-z]{20}", "!!!!");
-        assertThatThrownBy(() -> NodeCertificateRequest.read(damaged, CLUSTER, 1))
+        assertThatThrownBy(() -> SigningRequest.read(damaged, CLUSTER, 1))
                 .isInstanceOf(Failure.class);
     }
 

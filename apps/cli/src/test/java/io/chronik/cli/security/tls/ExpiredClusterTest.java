@@ -197,7 +197,7 @@ class ExpiredClusterTest {
             for (int id = 1; id <= size; id++) {
                 String text =
                         Objects.requireNonNull(BrokerSettings.of(admin, id).get("chronik.tls.request"));
-                var request = NodeCertificateRequest.read(text, signer.clusterId(), id);
+                var request = SigningRequest.read(text, signer.clusterId(), id);
                 var chain = signer.sign(request, id, CertificateHosts.all(List.of("kafka.example")), before, DAY);
                 controller.set(String.valueOf(id), "chronik.tls.certificate", Pem.text(chain));
                 int node = id;

@@ -133,7 +133,7 @@ class SelfRenewalTest {
 
         for (String host : List.of("other.example", "10.0.0.8", "::2")) {
             var chain =
-                    asNode.sign(new NodeCertificateRequest(keys.getPublic(), List.of()), 1, List.of(host), now, YEAR);
+                    asNode.sign(new SigningRequest(keys.getPublic(), List.of()), 1, List.of(host), now, YEAR);
             assertThatThrownBy(() -> verify(chain, now))
                     .isInstanceOf(CertPathValidatorException.class)
                     .hasMessageContaining("name constraints");
@@ -163,8 +163,8 @@ class SelfRenewalTest {
 
     private void give(boolean renewsItself) {
         var own = new io.chronik.tls.NodeCertificateRequest(dataDir, CLUSTER, 1, List::of, tls::issuerKey);
-        NodeCertificateRequest request =
-                NodeCertificateRequest.read(own.text(true).orElseThrow(), CLUSTER, 1);
+        SigningRequest request =
+                SigningRequest.read(own.text(true).orElseThrow(), CLUSTER, 1);
         List<X509Certificate> all = new ArrayList<>(authority.sign(request, 1, HOSTS, now, YEAR));
         if (renewsItself) all.add(authority.nodeIssuer(Objects.requireNonNull(request.issuerKey()), 1, HOSTS, now));
         tls.apply(() -> ClusterImage.EMPTY

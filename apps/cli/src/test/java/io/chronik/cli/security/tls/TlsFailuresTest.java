@@ -48,7 +48,7 @@ class TlsFailuresTest {
         Server(Collection<String> hosts, Instant from, boolean asksForCertificate) throws Exception {
             KeyPair keys = CertificateSigner.newKeys();
             X509Certificate own = authority
-                    .sign(new NodeCertificateRequest(keys.getPublic(), List.of()), 1, hosts, from, LIFE)
+                    .sign(new SigningRequest(keys.getPublic(), List.of()), 1, hosts, from, LIFE)
                     .getFirst();
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);

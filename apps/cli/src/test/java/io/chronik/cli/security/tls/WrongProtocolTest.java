@@ -47,7 +47,7 @@ class WrongProtocolTest {
         authority = CertificateAuthority.make("c", Instant.now());
         KeyPair keys = CertificateSigner.newKeys();
         var chain = authority.sign(
-                new NodeCertificateRequest(keys.getPublic(), List.of()), 1, List.of("127.0.0.1"), Instant.now(), LIFE);
+                new SigningRequest(keys.getPublic(), List.of()), 1, List.of("127.0.0.1"), Instant.now(), LIFE);
         cluster = new TestCluster(
                 directory,
                 1,

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 /// delivered. There is one, unless some are redriven or order per key was just turned on. Later records wait in
 /// the key's *backlog*, which takes 8 bytes per record in memory and one entry in the stored state.
 public final class KeyQueues {
-    private static final Comparator<Backlog> BY_FIRST_OFFSET =
-            Comparator.comparingLong(Backlog::firstOffset).thenComparingLong(Backlog::keyHash);
+    private static final Comparator<KeyBacklog> BY_FIRST_OFFSET =
+            Comparator.comparingLong(KeyBacklog::firstOffset).thenComparingLong(KeyBacklog::keyHash);
 
     private final Map<Long, OffsetQueue> active = new HashMap<>();
-    private final Map<Long, Backlog> backlogs = new HashMap<>();
-    private final TreeSet<Backlog> oldestFirst = new TreeSet<>(BY_FIRST_OFFSET);
+    private final Map<Long, KeyBacklog> backlogs = new HashMap<>();
+    private final TreeSet<KeyBacklog> oldestFirst = new TreeSet<>(BY_FIRST_OFFSET);
 
     /// Keys whose backlog may have a record to promote.
     private final SequencedSet<Long> candidates = new LinkedHashSet<>();
@@ -39,14 +39,14 @@ public final class KeyQueues {
     public record Promoted(long keyHash, long offset) {}
 
     public KeyQueues(List<StoredBacklog> stored) {
-        for (StoredBacklog backlog : stored) attach(Backlog.load(backlog));
+        for (StoredBacklog backlog : stored) attach(KeyBacklog.load(backlog));
         restoreFrom(0);
     }
 
     /// The backlogs that need nothing below `offset` are restored before the others.
     public void restoreFrom(long offset) {
         unrestored = new OffsetSet();
-        for (Backlog backlog : oldestFirst) if (backlog.isRestorableFrom(offset)) backlog.addUnrestoredTo(unrestored);
+        for (KeyBacklog backlog : oldestFirst) if (backlog.isRestorableFrom(offset)) backlog.addUnrestoredTo(unrestored);
         if (unrestored.isEmpty() && offset > 0) restoreFrom(0);
     }
 
@@ -84,14 +84,14 @@ public final class KeyQueues {
 
     public void deactivateAll() {
         active.clear();
-        for (Backlog backlog : oldestFirst) candidates.add(backlog.keyHash());
+        for (KeyBacklog backlog : oldestFirst) candidates.add(backlog.keyHash());
     }
 
     /// Offsets ascend.
     public void addToBacklog(long keyHash, long offset) {
-        Backlog backlog = backlogs.get(keyHash);
+        KeyBacklog backlog = backlogs.get(keyHash);
         if (backlog == null) {
-            backlog = new Backlog(keyHash);
+            backlog = new KeyBacklog(keyHash);
             backlog.add(offset);
             attach(backlog);
         } else {
@@ -105,7 +105,7 @@ public final class KeyQueues {
     public @Nullable Promoted promote() {
         while (!candidates.isEmpty()) {
             long keyHash = candidates.removeFirst();
-            Backlog backlog = backlogs.get(keyHash);
+            KeyBacklog backlog = backlogs.get(keyHash);
             if (backlog == null || active.containsKey(keyHash) || !backlog.canTake()) continue;
             detach(backlog);
             long offset = backlog.take();
@@ -119,7 +119,7 @@ public final class KeyQueues {
     public long removeBelow(long offset) {
         long before = backlogCount;
         while (firstOffset() < offset) {
-            Backlog backlog = oldestFirst.first();
+            KeyBacklog backlog = oldestFirst.first();
             detach(backlog);
             backlog.removeBelow(offset);
             attach(backlog);
@@ -142,24 +142,24 @@ public final class KeyQueues {
     public void restore(LogRead read) {
         long fromOffset = unrestored.firstOffset();
         if (!read.covers(fromOffset)) return;
-        Map<Long, Backlog> restoring = new HashMap<>();
-        List<Backlog> detached = oldestFirst.stream()
+        Map<Long, KeyBacklog> restoring = new HashMap<>();
+        List<KeyBacklog> detached = oldestFirst.stream()
                 .takeWhile(backlog -> backlog.firstOffset() < read.endOffset())
                 .filter(backlog -> backlog.isRestorableFrom(fromOffset))
                 .toList();
-        for (Backlog backlog : detached) {
+        for (KeyBacklog backlog : detached) {
             detach(backlog);
             restoring.put(backlog.keyHash(), backlog);
         }
         for (LogRead.Batch batch : read.batches()) {
             if (!batch.deliverable() || !unrestored.overlaps(batch.baseOffset(), batch.lastOffset())) continue;
             RecordScan.ofKeys().scan(batch, fromOffset, (offset, keyHash, _) -> {
-                Backlog backlog = restoring.get(keyHash);
+                KeyBacklog backlog = restoring.get(keyHash);
                 if (backlog != null) backlog.restore(offset);
                 return true;
             });
         }
-        for (Backlog backlog : detached) {
+        for (KeyBacklog backlog : detached) {
             backlog.restoredUpTo(read.endOffset());
             attach(backlog);
         }
@@ -171,7 +171,7 @@ public final class KeyQueues {
         if (changedKeys.isEmpty()) return new ArrayList<>();
         List<StoredBacklog> changes = new ArrayList<>(changedKeys.size());
         for (long keyHash : changedKeys) {
-            Backlog backlog = backlogs.get(keyHash);
+            KeyBacklog backlog = backlogs.get(keyHash);
             changes.add(backlog == null ? StoredBacklog.removed(keyHash) : backlog.stored());
         }
         changedKeys.clear();
@@ -199,14 +199,14 @@ public final class KeyQueues {
     }
 
     /// A backlog's first offset is its sort key, so it changes only while the backlog is detached.
-    private void detach(Backlog backlog) {
+    private void detach(KeyBacklog backlog) {
         backlogs.remove(backlog.keyHash());
         oldestFirst.remove(backlog);
         backlogCount -= backlog.count();
         changedKeys.add(backlog.keyHash());
     }
 
-    private void attach(Backlog backlog) {
+    private void attach(KeyBacklog backlog) {
         if (backlog.count() == 0) return;
         backlogs.put(backlog.keyHash(), backlog);
         oldestFirst.add(backlog);

@@ -76,7 +76,7 @@ public record BackupPoints(ObjectStore store) {
     private BackupPoint decode(PointId id, byte[] bytes, @Nullable BackupKey key) {
         BackupPoint point = PointCodec.decode(bytes, key, name(id.key()));
         if (!point.id().equals(id)) {
-            throw Envelope.damaged(
+            throw BackupEnvelope.damaged(
                     name(id.key()), "it was written as " + point.id().key());
         }
         return point;

@@ -30,7 +30,7 @@ import javax.crypto.Cipher;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// The body of a backup point, inside its [Envelope]:
+/// The body of a backup point, inside its [BackupEnvelope]:
 ///
 ///     plainSize int32 | plain (deflated) | protection int8 | if encrypted: salt | keyCheck | secret (AES-GCM)
 ///     plain:    clusterId utf | generation int64 | index int64 | timeMs int64 | topics | commands
@@ -69,7 +69,7 @@ final class PointCodec {
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("encoding in memory cannot fail", e);
         }
-        return Envelope.wrap(MAGIC, body.toByteArray());
+        return BackupEnvelope.wrap(MAGIC, body.toByteArray());
     }
 
     private static byte[] plain(BackupPoint point, List<Command> commands) throws IOException {
@@ -111,7 +111,7 @@ final class PointCodec {
 
     /// @param name of the object, for error messages
     static BackupPoint decode(byte[] bytes, @Nullable BackupKey key, String name) {
-        ByteBuffer in = Envelope.unwrap(MAGIC, bytes, name);
+        ByteBuffer in = BackupEnvelope.unwrap(MAGIC, bytes, name);
         try {
             byte[] plain = take(in, in.getInt());
             byte protection = in.get();
@@ -122,14 +122,14 @@ final class PointCodec {
             }
             return read(plain, decrypt(in, plain, key, name), Secrets.INCLUDED);
         } catch (AEADBadTagException e) {
-            throw Envelope.damaged(name, "the key is right, but the content was altered after it was written");
+            throw BackupEnvelope.damaged(name, "the key is right, but the content was altered after it was written");
         } catch (MalformedCommand e) {
             throw new BackupFailure(
                     name + " has metadata that this release cannot read (" + e.getMessage()
                             + "); use the release that wrote it, or a newer one",
                     e);
         } catch (IOException | GeneralSecurityException | BufferUnderflowException e) {
-            throw Envelope.damaged(name, "its content is malformed (" + e + ")");
+            throw BackupEnvelope.damaged(name, "its content is malformed (" + e + ")");
         }
     }
 

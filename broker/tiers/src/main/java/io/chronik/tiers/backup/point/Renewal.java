@@ -20,12 +20,12 @@ record Renewal(PointId point, long recoveryPointMs) {
                 .putLong(point.timeMs())
                 .putInt(point.writer())
                 .putLong(recoveryPointMs);
-        return Envelope.wrap(MAGIC, body.array());
+        return BackupEnvelope.wrap(MAGIC, body.array());
     }
 
     static Renewal decode(byte[] bytes, String name) {
-        ByteBuffer in = Envelope.unwrap(MAGIC, bytes, name);
-        if (in.remaining() != BODY_BYTES) throw Envelope.damaged(name, "it has " + bytes.length + " bytes");
+        ByteBuffer in = BackupEnvelope.unwrap(MAGIC, bytes, name);
+        if (in.remaining() != BODY_BYTES) throw BackupEnvelope.damaged(name, "it has " + bytes.length + " bytes");
         return new Renewal(new PointId(in.getLong(), in.getLong(), in.getLong(), in.getInt(), true), in.getLong());
     }
 }

@@ -39,7 +39,7 @@ public final class BackupVerifier {
 
     private final Stores stores;
     private final Semaphore slots = new Semaphore(PARALLEL_READS);
-    private final Queue<Verification.Problem> problems = new ConcurrentLinkedQueue<>();
+    private final Queue<BackupVerification.Problem> problems = new ConcurrentLinkedQueue<>();
     private final Queue<String> notes = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unreadable = new AtomicInteger();
     private final LongAdder segments = new LongAdder();
@@ -52,7 +52,7 @@ public final class BackupVerifier {
     }
 
     /// Blocks. Throws [StoreFailure] or [BackupFailure] if the point itself cannot be read.
-    public Verification verify(@Nullable BackupKey key) {
+    public BackupVerification verify(@Nullable BackupKey key) {
         ObjectStore store = stores.of("");
         BackupPoints points = new BackupPoints(store);
         BackupPoint point = points.newest(key);
@@ -76,12 +76,12 @@ public final class BackupVerifier {
             notes.add(
                     "the cluster deleted this backup point meanwhile, so missing objects may have expired: verify again");
         }
-        List<Verification.Problem> sorted = problems.stream()
-                .sorted(Comparator.comparing(Verification.Problem::topic)
-                        .thenComparingInt(Verification.Problem::partition)
-                        .thenComparing(Verification.Problem::object))
+        List<BackupVerification.Problem> sorted = problems.stream()
+                .sorted(Comparator.comparing(BackupVerification.Problem::topic)
+                        .thenComparingInt(BackupVerification.Problem::partition)
+                        .thenComparing(BackupVerification.Problem::object))
                 .toList();
-        return new Verification(
+        return new BackupVerification(
                 sorted.isEmpty(),
                 store.url(),
                 point.id().key(),
@@ -155,14 +155,14 @@ public final class BackupVerifier {
     }
 
     private void report(TopicPartition id, ObjectAddress object, RuntimeException failure) {
-        Verification.Kind kind = Verification.Kind.UNREADABLE;
+        BackupVerification.Kind kind = BackupVerification.Kind.UNREADABLE;
         if (failure instanceof StoreFailure known) {
-            if (known.kind() == StoreFailure.Kind.NO_SUCH_OBJECT) kind = Verification.Kind.MISSING;
-            if (known.kind() == StoreFailure.Kind.DAMAGED_OBJECT) kind = Verification.Kind.DAMAGED;
+            if (known.kind() == StoreFailure.Kind.NO_SUCH_OBJECT) kind = BackupVerification.Kind.MISSING;
+            if (known.kind() == StoreFailure.Kind.DAMAGED_OBJECT) kind = BackupVerification.Kind.DAMAGED;
         }
-        if (kind == Verification.Kind.UNREADABLE) unreadable.incrementAndGet();
+        if (kind == BackupVerification.Kind.UNREADABLE) unreadable.incrementAndGet();
         String url = object.url().isEmpty() ? stores.of("").url() : object.url();
         String reason = requireNonNullElse(failure.getMessage(), failure.toString());
-        problems.add(new Verification.Problem(kind, id.topic(), id.partition(), url + "/" + object.key(), reason));
+        problems.add(new BackupVerification.Problem(kind, id.topic(), id.partition(), url + "/" + object.key(), reason));
     }
 }

@@ -7,7 +7,7 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -34,16 +34,16 @@ final class SegmentCheck {
         AtomicReference<byte[]> index = new AtomicReference<>();
         BackupPoints.await(store.read(
                 segment.key(), segment.dataBytes(), new int[] {segment.indexBytes()}, (_, part) -> index.set(part)));
-        List<SegmentIndex.Block> blocks =
-                SegmentIndex.decode(requireNonNull(index.get()), segment).blocks();
-        int[] sizes = blocks.stream().mapToInt(SegmentIndex.Block::sizeBytes).toArray();
+        List<BlockIndex.Block> blocks =
+                BlockIndex.decode(requireNonNull(index.get()), segment).blocks();
+        int[] sizes = blocks.stream().mapToInt(BlockIndex.Block::sizeBytes).toArray();
         SegmentCheck check = new SegmentCheck(segment);
         BackupPoints.await(store.read(segment.key(), 0, sizes, (at, part) -> check.onBlock(blocks.get(at), part)));
         if (check.defect != null) throw new StoreFailure(StoreFailure.Kind.DAMAGED_OBJECT, check.defect);
         return check.records;
     }
 
-    private void onBlock(SegmentIndex.Block block, byte[] bytes) {
+    private void onBlock(BlockIndex.Block block, byte[] bytes) {
         if (defect != null) return;
         defect = defectOf(block, ByteBuffer.wrap(bytes))
                 .map(why -> "the block with the offsets " + block.baseOffset() + " to " + (block.endOffset() - 1) + " "
@@ -51,7 +51,7 @@ final class SegmentCheck {
                 .orElse(null);
     }
 
-    private Optional<String> defectOf(SegmentIndex.Block block, ByteBuffer batches) {
+    private Optional<String> defectOf(BlockIndex.Block block, ByteBuffer batches) {
         if (!block.matches(batches)) return Optional.of("has a wrong checksum");
         for (int at = 0; at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
             if (!BatchHeader.isWhole(batches, at)) return Optional.of("has an incomplete batch");

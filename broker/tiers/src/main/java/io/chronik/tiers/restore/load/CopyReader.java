@@ -8,7 +8,7 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
 import java.nio.ByteBuffer;
@@ -71,7 +71,7 @@ public record CopyReader(Stores stores) {
                 .toList();
         for (int i = 0; i < segments.size(); i++) {
             byte[][] parts = await(reads.get(i));
-            SegmentIndex index = SegmentIndex.decode(parts[1], segments.get(i));
+            BlockIndex index = BlockIndex.decode(parts[1], segments.get(i));
             if (!pass(
                     segments.get(i),
                     index.blocks().subList(index.blockAt(offset), index.blocks().size()),
@@ -83,9 +83,9 @@ public record CopyReader(Stores stores) {
     }
 
     private boolean readInParts(RemoteSegment segment, long offset, BlockSink sink) {
-        SegmentIndex index =
-                SegmentIndex.decode(await(parts(segment, segment.dataBytes(), segment.indexBytes()))[0], segment);
-        List<SegmentIndex.Block> blocks = index.blocks();
+        BlockIndex index =
+                BlockIndex.decode(await(parts(segment, segment.dataBytes(), segment.indexBytes()))[0], segment);
+        List<BlockIndex.Block> blocks = index.blocks();
         for (int from = index.blockAt(offset), to; from < blocks.size(); from = to) {
             int position = blocks.get(from).position();
             int bytes = blocks.get(from).sizeBytes();
@@ -99,8 +99,8 @@ public record CopyReader(Stores stores) {
 
     /// `data` are the segment's bytes from `position` on.
     private static boolean pass(
-            RemoteSegment segment, List<SegmentIndex.Block> blocks, byte[] data, int position, BlockSink sink) {
-        for (SegmentIndex.Block block : blocks) {
+            RemoteSegment segment, List<BlockIndex.Block> blocks, byte[] data, int position, BlockSink sink) {
+        for (BlockIndex.Block block : blocks) {
             ByteBuffer batches = ByteBuffer.wrap(data).slice(block.position() - position, block.sizeBytes());
             if (!block.matches(batches))
                 throw damaged(

@@ -14,7 +14,7 @@ import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.ReplicaLoading;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.tiers.restore.plan.LoadedPartitions;
+import io.chronik.tiers.restore.plan.LoadingEnd;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.store.TierPart;
 import java.io.IOException;
@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 /// Loads the partitions in mode LOADING that this node is the leader of, each on a virtual thread. Internal topics do
 /// not wait for others. A failed load is tried again until it succeeds, or the topic is deleted.
 public final class PartitionLoader implements TierPart {
-    public static final ControllerDecision<LoadedPartitions, Ended> DECISION = new ControllerDecision<>(
-            new Extension<>(Tags.DECIDE_LOADED, "restores from a backup", LoadedPartitions.class, Ended.class),
+    public static final ControllerDecision<LoadingEnd, Ended> DECISION = new ControllerDecision<>(
+            new Extension<>(Tags.DECIDE_LOADED, "restores from a backup", LoadingEnd.class, Ended.class),
             (loaded, context) ->
                     new Decision<>(loaded.commands(context.newest(), hasBackup(context.settings())), new Ended()));
 
@@ -104,7 +104,7 @@ public final class PartitionLoader implements TierPart {
                 if (load(task, skipper))
                     DECISION.await(
                             cluster.metadata(),
-                            new LoadedPartitions(List.of(new LoadedPartitions.Loaded(
+                            new LoadingEnd(List.of(new LoadingEnd.Loaded(
                                     task.id.topicId(), task.id.partition(), task.leaderEpoch))));
                 else pauseMs = Math.min(pauseMs, 5 * BACKOFF.firstMs());
             } catch (CancellationException | RetriableException _) {

@@ -14,14 +14,14 @@ import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.backup.point.SampleImages;
-import io.chronik.tiers.backup.verify.Verification.Kind;
+import io.chronik.tiers.backup.verify.BackupVerification.Kind;
 import io.chronik.tiers.format.Location;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ManifestCodec;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentBuilder;
-import io.chronik.tiers.format.SegmentIndex;
+import io.chronik.tiers.format.BlockIndex;
 import io.chronik.tiers.store.NodeStores;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -68,7 +68,7 @@ class BackupVerifierTest {
         new BackupPoints(store).write(new BackupPoint("a", 1, 9, image, completeMs, BackupPoint.Secrets.NONE), null);
     }
 
-    private Verification verify() {
+    private BackupVerification verify() {
         return new BackupVerifier(new NodeStores(Optional.of(store.url()), _ -> store)).verify(null);
     }
 
@@ -82,7 +82,7 @@ class BackupVerifierTest {
         addSegment(10);
         writePoint(12);
 
-        Verification result = verify();
+        BackupVerification result = verify();
 
         assertThat(result.intact()).isTrue();
         assertThat(List.of(result.segments(), result.records(), result.recoveryPointMs()))
@@ -105,15 +105,15 @@ class BackupVerifierTest {
                 call -> call.key().equals(segments.get(4).key()));
 
         // When
-        Verification result = verify();
+        BackupVerification result = verify();
 
         // Then
         assertThat(result.intact()).isFalse();
         assertThat(result.problems())
-                .extracting(Verification.Problem::kind)
+                .extracting(BackupVerification.Problem::kind)
                 .containsExactly(Kind.MISSING, Kind.DAMAGED, Kind.DAMAGED, Kind.DAMAGED, Kind.UNREADABLE);
         assertThat(result.problems())
-                .extracting(Verification.Problem::object)
+                .extracting(BackupVerification.Problem::object)
                 .isEqualTo(segments.stream()
                         .limit(5)
                         .map(segment -> store.url() + "/" + segment.key())
@@ -132,7 +132,7 @@ class BackupVerifierTest {
         List.of(badRecord, badOffset).forEach(this::recomputeIndex);
 
         // When
-        List<Verification.Problem> problems = verify().problems();
+        List<BackupVerification.Problem> problems = verify().problems();
 
         // Then
         assertThat(problems).hasSize(2);
@@ -142,10 +142,10 @@ class BackupVerifierTest {
 
     private void recomputeIndex(RemoteSegment segment) {
         byte[] object = bytesOf(segment);
-        SegmentIndex index =
-                SegmentIndex.decode(Arrays.copyOfRange(object, segment.dataBytes(), object.length), segment);
-        List<SegmentIndex.Block> blocks = index.blocks().stream()
-                .map(block -> new SegmentIndex.Block(
+        BlockIndex index =
+                BlockIndex.decode(Arrays.copyOfRange(object, segment.dataBytes(), object.length), segment);
+        List<BlockIndex.Block> blocks = index.blocks().stream()
+                .map(block -> new BlockIndex.Block(
                         block.position(),
                         block.sizeBytes(),
                         block.baseOffset(),
@@ -154,7 +154,7 @@ class BackupVerifierTest {
                         BatchHeader.checksum(
                                 ByteBuffer.wrap(object), block.position(), block.position() + block.sizeBytes())))
                 .toList();
-        ByteBuffer.wrap(object).put(segment.dataBytes(), new SegmentIndex(blocks, List.of()).encode());
+        ByteBuffer.wrap(object).put(segment.dataBytes(), new BlockIndex(blocks, List.of()).encode());
     }
 
     @Test
@@ -180,7 +180,7 @@ class BackupVerifierTest {
         writePoint(200);
         store.fail(StoreFailure.Kind.TIMEOUT, call -> call.key().endsWith(".segment"));
 
-        Verification result = verify();
+        BackupVerification result = verify();
 
         assertThat(result.problems()).hasSizeBetween(1, 50);
         assertThat(result.notes()).singleElement().asString().startsWith("stopped early");

@@ -249,7 +249,7 @@ class ClusterPlannerTest {
         ClusterImage image = restored(backup(), "", NOW_MS, cluster(3));
         Uuid id = topic(image, "table").id();
         int epoch = first(image, "table").leaderEpoch();
-        var current = new LoadedPartitions(List.of(new LoadedPartitions.Loaded(id, 0, epoch)));
+        var current = new LoadingEnd(List.of(new LoadingEnd.Loaded(id, 0, epoch)));
 
         // When
         ClusterImage loaded = apply(image, current.commands(image, false));
@@ -258,7 +258,7 @@ class ClusterPlannerTest {
         assertThat(log(loaded, "table").mode()).isEqualTo(RemoteLog.Mode.BACKUP);
         assertThat(first(loaded, "table").leaderEpoch()).isEqualTo(epoch + 1);
         assertThat(current.commands(loaded, false)).isEmpty();
-        assertThat(new LoadedPartitions(List.of(new LoadedPartitions.Loaded(id, 0, epoch - 1))).commands(image, false))
+        assertThat(new LoadingEnd(List.of(new LoadingEnd.Loaded(id, 0, epoch - 1))).commands(image, false))
                 .isEmpty();
     }
 

@@ -200,6 +200,6 @@ public final class AccessSync {
     }
 
     private void report(String before, List<AccessEntry> entries, String after) {
-        if (!entries.isEmpty()) problems.add(before + Names.ofEntries(entries) + after);
+        if (!entries.isEmpty()) problems.add(before + NameList.ofEntries(entries) + after);
     }
 }

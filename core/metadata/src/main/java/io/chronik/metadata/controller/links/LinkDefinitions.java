@@ -67,7 +67,7 @@ public final class LinkDefinitions {
                 .toList();
         if (!readOnly.isEmpty()) {
             throw new PolicyViolationException("The link " + name + " has topics that are not promoted: "
-                    + Names.some(readOnly) + ". To keep them, run chronik link promote " + name
+                    + NameList.some(readOnly) + ". To keep them, run chronik link promote " + name
                     + ". To discard them, run chronik link pause " + name + " and delete them.");
         }
         Link link = existing(image, name);
@@ -88,7 +88,7 @@ public final class LinkDefinitions {
         return image.links().link(name).orElseThrow(() -> {
             var known = new TreeSet<>(image.links().links().keySet());
             return new ResourceNotFoundException("There is no link " + name + ". "
-                    + (known.isEmpty() ? "This cluster has no links." : "The links are: " + Names.some(known) + "."));
+                    + (known.isEmpty() ? "This cluster has no links." : "The links are: " + NameList.some(known) + "."));
         });
     }
 

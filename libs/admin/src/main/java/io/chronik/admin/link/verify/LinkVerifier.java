@@ -141,7 +141,7 @@ public final class LinkVerifier {
         }
         int count = Math.min(original.partitions().size(), copy.partitions().size());
         long lag = 0;
-        List<LogComparison.Result> logs = new ArrayList<>();
+        List<RecordComparison.Result> logs = new ArrayList<>();
         for (int index = 0; index < count; index++) {
             long end = mirroredEnd(status, index, copy);
             lag += Math.max(0, original.partitions().get(index).end() - end);
@@ -154,10 +154,10 @@ public final class LinkVerifier {
                 name,
                 isInSync && differences.size() == known,
                 count,
-                logs.stream().mapToLong(LogComparison.Result::equal).sum(),
+                logs.stream().mapToLong(RecordComparison.Result::equal).sum(),
                 lag,
-                logs.stream().mapToLong(LogComparison.Result::deleted).sum(),
-                logs.stream().mapToLong(LogComparison.Result::compacted).sum());
+                logs.stream().mapToLong(RecordComparison.Result::deleted).sum(),
+                logs.stream().mapToLong(RecordComparison.Result::compacted).sum());
     }
 
     /// Where the source's records end in the mirror. After a promotion, local producers write beyond that.
@@ -170,16 +170,16 @@ public final class LinkVerifier {
                 .orElse(copy.partitions().get(index).end());
     }
 
-    private LogComparison.Result comparePartition(LinkStatus.Topic status, int index, Topic original, Topic copy) {
+    private RecordComparison.Result comparePartition(LinkStatus.Topic status, int index, Topic original, Topic copy) {
         String topic = status.topic();
         LogOffsets there = original.partitions().get(index);
         LogOffsets here = copy.partitions().get(index);
         long end = mirroredEnd(status, index, copy);
-        var removals = new LogComparison.Removals(
+        var removals = new RecordComparison.Removals(
                 original.compacts() || copy.compacts(),
                 original.mayCompact() || isPromoted(status),
                 isPromoted(status));
-        LogComparison.Result result = new LogComparison(source, mirror, new TopicPartition(topic, index), removals)
+        RecordComparison.Result result = new RecordComparison(source, mirror, new TopicPartition(topic, index), removals)
                 .compare(there.start(), Math.min(end, there.end()));
         result.mismatch()
                 .or(() -> endMismatch(status, index, end, there, here))
@@ -187,7 +187,7 @@ public final class LinkVerifier {
         return result;
     }
 
-    private Optional<LogComparison.Mismatch> endMismatch(
+    private Optional<RecordComparison.Mismatch> endMismatch(
             LinkStatus.Topic status, int index, long end, LogOffsets there, LogOffsets here) {
         if (end > there.end()) return mismatch(there.end(), "the source ends here, but the mirror goes on to " + end);
         if (isPromoted(status) && end < there.end())
@@ -209,8 +209,8 @@ public final class LinkVerifier {
         return now == null || now.partitions().get(index).end() == end;
     }
 
-    private static Optional<LogComparison.Mismatch> mismatch(long offset, String reason) {
-        return Optional.of(new LogComparison.Mismatch(offset, reason));
+    private static Optional<RecordComparison.Mismatch> mismatch(long offset, String reason) {
+        return Optional.of(new RecordComparison.Mismatch(offset, reason));
     }
 
     private static boolean isPromoted(LinkStatus.Topic status) {

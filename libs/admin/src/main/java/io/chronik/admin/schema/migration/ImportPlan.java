@@ -9,7 +9,7 @@ import java.util.List;
 /// @param conflicts the subjects whose versions stay; they only get the source's unknown ids, soft-deleted
 /// @param notes differences that remain on purpose
 /// @param unchanged the number of versions that the target already has
-public record ImportPlan(List<Change> changes, List<Conflict> conflicts, List<String> notes, int unchanged) {
+public record ImportPlan(List<ImportStep> changes, List<Conflict> conflicts, List<String> notes, int unchanged) {
     /// @param prune whether to soft-delete every version that the source lacks
     public static ImportPlan of(RegistrySnapshot source, RegistrySnapshot target, boolean prune) {
         return new ImportPlanner(source, target, prune).plan();

@@ -20,7 +20,7 @@ final class ImportPlanner {
     private final NavigableMap<VersionKey, SchemaVersion> sourceVersions;
     private final Map<VersionKey, SchemaVersion> targetVersions;
     private final Map<String, Conflict> conflicts;
-    private final List<Change> changes = new ArrayList<>();
+    private final List<ImportStep> changes = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private int unchanged;
 
@@ -73,12 +73,12 @@ final class ImportPlanner {
 
     /// Deletions come last and in reverse order, because a version cannot be deleted while a live one refers to it.
     private void planVersions(List<SchemaVersion> ordered) {
-        Deque<Change> deletions = new ArrayDeque<>();
+        Deque<ImportStep> deletions = new ArrayDeque<>();
         for (SchemaVersion version : ordered) {
             SchemaVersion existing = targetVersions.get(VersionKey.of(version));
-            if (existing == null) changes.add(new Change.Add(version));
+            if (existing == null) changes.add(new ImportStep.Add(version));
             else if (existing.deleted() == version.deleted()) unchanged++;
-            else deletions.addFirst(new Change.SoftDelete(version));
+            else deletions.addFirst(new ImportStep.SoftDelete(version));
         }
         changes.addAll(deletions);
     }
@@ -91,7 +91,7 @@ final class ImportPlanner {
         for (SchemaVersion version : Conflicts.withUnknownIds(source.versions(), target.versions(), conflicts)) {
             if (!lastNumbers.containsKey(version.subject())) continue;
             int number = lastNumbers.merge(version.subject(), 1, Integer::sum);
-            changes.add(new Change.Add(new SchemaVersion(
+            changes.add(new ImportStep.Add(new SchemaVersion(
                     version.subject(), number, version.id(), version.guid(), true, version.definition())));
             notes.add("the source's " + version.label() + " is the soft-deleted version " + number
                     + " here, so that records with id " + version.id() + " can be read");
@@ -102,7 +102,7 @@ final class ImportPlanner {
     private void planReservations() {
         Map<String, Integer> existing = target.highestIds();
         source.highestIds().forEach((context, id) -> {
-            if (id > existing.getOrDefault(context, 0)) changes.add(new Change.ReserveIds(context, id));
+            if (id > existing.getOrDefault(context, 0)) changes.add(new ImportStep.ReserveIds(context, id));
         });
     }
 
@@ -114,7 +114,7 @@ final class ImportPlanner {
             notes.add("the setting " + name + (isGlobal ? "" : " of " + scope) + " is not supported, and not copied");
         // The global config also applies to the target's own subjects, so none of its settings is removed.
         if (isGlobal ? !wanted.isPartOf(existing) : !wanted.matches(existing))
-            changes.add(new Change.SetConfig(scope, wanted.update()));
+            changes.add(new ImportStep.SetConfig(scope, wanted.update()));
     }
 
     /// The source is often read-only for the cut-over, or is itself being filled. The target must accept schemas.
@@ -129,6 +129,6 @@ final class ImportPlanner {
             notes.add("the mode IMPORT of " + scope + " is not copied");
             mode = Optional.empty();
         }
-        if (!mode.equals(Optional.ofNullable(target.modes().get(scope)))) changes.add(new Change.SetMode(scope, mode));
+        if (!mode.equals(Optional.ofNullable(target.modes().get(scope)))) changes.add(new ImportStep.SetMode(scope, mode));
     }
 }

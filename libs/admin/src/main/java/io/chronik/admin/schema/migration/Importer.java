@@ -22,7 +22,7 @@ public final class Importer {
     private final Map<String, String> formerModes;
     private final Set<String> inImportMode = new TreeSet<>();
     private final Map<String, Conflict> rejected = new TreeMap<>();
-    private final List<Change> applied = new ArrayList<>();
+    private final List<ImportStep> applied = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     private Importer(RegistryClient target, Map<String, String> formerModes) {
@@ -54,7 +54,7 @@ public final class Importer {
                 plan.unchanged());
     }
 
-    private void attempt(Change change) {
+    private void attempt(ImportStep change) {
         if (rejected.containsKey(change.subject())) return;
         try {
             apply(change);
@@ -65,38 +65,38 @@ public final class Importer {
         }
     }
 
-    private static String what(Change change) {
+    private static String what(ImportStep change) {
         return switch (change) {
-            case Change.Add(SchemaVersion version) -> "cannot add version " + version.version();
-            case Change.SoftDelete(SchemaVersion version) -> "cannot delete version " + version.version();
-            case Change.ReserveIds _ -> "cannot reserve the source's ids";
-            case Change.SetConfig _ -> "cannot set the config";
-            case Change.SetMode _ -> "cannot set the mode";
+            case ImportStep.Add(SchemaVersion version) -> "cannot add version " + version.version();
+            case ImportStep.SoftDelete(SchemaVersion version) -> "cannot delete version " + version.version();
+            case ImportStep.ReserveIds _ -> "cannot reserve the source's ids";
+            case ImportStep.SetConfig _ -> "cannot set the config";
+            case ImportStep.SetMode _ -> "cannot set the mode";
         };
     }
 
-    private void apply(Change change) {
+    private void apply(ImportStep change) {
         String subject = change.subject();
         switch (change) {
-            case Change.Add(SchemaVersion version) -> {
+            case ImportStep.Add(SchemaVersion version) -> {
                 enterImportMode(subject);
                 SchemaVersion added = target.importVersion(version);
                 if (version.guid().isPresent() && !version.guid().equals(added.guid()))
                     notes.add(version.label() + " has another GUID here than in the source");
             }
-            case Change.SoftDelete(SchemaVersion version) -> {
+            case ImportStep.SoftDelete(SchemaVersion version) -> {
                 enterImportMode(subject);
                 var _ = target.delete(subject, Optional.of(Integer.toString(version.version())), false);
             }
-            case Change.ReserveIds(String _, int maxId) -> target.reserveIds(subject, maxId);
-            case Change.SetConfig(String _, Optional<String> json) -> {
+            case ImportStep.ReserveIds(String _, int maxId) -> target.reserveIds(subject, maxId);
+            case ImportStep.SetConfig(String _, Optional<String> json) -> {
                 if (!subject.equals(RegistrySnapshot.GLOBAL)) {
                     enterImportMode(subject);
                     target.deleteConfig(subject);
                 }
                 json.ifPresent(config -> target.updateConfig(subject, config));
             }
-            case Change.SetMode(String _, Optional<String> mode) -> {
+            case ImportStep.SetMode(String _, Optional<String> mode) -> {
                 setMode(subject, mode);
                 inImportMode.remove(subject);
             }

@@ -115,13 +115,13 @@ class LinkVerifierTest {
             there.log.keySet().removeIf(offset -> offset < 7 || offset == erasedOffset);
 
             // When
-            var result = new LogComparison(
-                            there, here, new TopicPartition(TOPIC, 0), new LogComparison.Removals(true, false), 2)
+            var result = new RecordComparison(
+                            there, here, new TopicPartition(TOPIC, 0), new RecordComparison.Removals(true, false), 2)
                     .compare(0, 7);
 
             // Then
             assertThat(result.compacted()).isEqualTo(7);
-            assertThat(result.mismatch().map(LogComparison.Mismatch::offset).orElse(-1L))
+            assertThat(result.mismatch().map(RecordComparison.Mismatch::offset).orElse(-1L))
                     .isEqualTo(deletedKey - 1);
         }
     }

@@ -6,7 +6,7 @@ import io.chronik.schemas.json.graph.Subschema;
 import java.util.List;
 
 /// Compares the keywords of arrays. The positions of a tuple are treated like the properties of an object.
-record ArrayRules(SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, Findings findings) {
+record ArrayRules(SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, JsonFindings findings) {
     void check() {
         int maxItems = writtenMaxItems();
         checkItems(maxItems);
@@ -43,7 +43,7 @@ record ArrayRules(SchemaComparison comparison, Subschema reader, ValueSet writte
                     ? at.child("items", index)
                     : at.child(index == 0 ? "items" : "additionalItems");
             ValueSet values = writtenAt(index);
-            Findings result = comparison.check(index < tuple.size() ? tuple.get(index) : rest, values, place);
+            JsonFindings result = comparison.check(index < tuple.size() ? tuple.get(index) : rest, values, place);
             boolean addedToOpenTuple =
                     index < tuple.size() && values.parts().stream().allMatch(Subschema::acceptsAnything);
             if (!result.isCompatible() && addedToOpenTuple) reportAddedToOpenTuple(place);
@@ -89,7 +89,7 @@ record ArrayRules(SchemaComparison comparison, Subschema reader, ValueSet writte
             return part.assertion("maxContains").asInt(Integer.MAX_VALUE) <= max.intValue()
                     && comparison.equivalence().same(contains, given);
         }
-        Findings result = comparison.check(contains, comparison.valuesOf(given), at.child("contains"));
+        JsonFindings result = comparison.check(contains, comparison.valuesOf(given), at.child("contains"));
         if (result.isCompatible()) findings.addAll(result);
         return result.isCompatible();
     }

@@ -22,9 +22,9 @@ final class CombinationRules {
     private final Subschema reader;
     private final ValueSet written;
     private final Pointer at;
-    private final Findings findings;
+    private final JsonFindings findings;
 
-    CombinationRules(SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, Findings findings) {
+    CombinationRules(SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, JsonFindings findings) {
         this.comparison = comparison;
         this.budget = comparison.budget();
         this.reader = reader;
@@ -47,7 +47,7 @@ final class CombinationRules {
         for (Subschema part : written.parts()) {
             if (comparison.equivalence().same(branches, part.list(keyword))) return;
         }
-        Findings whole = cover(keyword, written);
+        JsonFindings whole = cover(keyword, written);
         if (whole.isCompatible()
                 || written.kinds().size() == 1
                 || written.undecidedUnion().isPresent()) {
@@ -59,16 +59,16 @@ final class CombinationRules {
     }
 
     /// Looks for one branch that accepts all of `values`.
-    private Findings cover(String keyword, ValueSet values) {
+    private JsonFindings cover(String keyword, ValueSet values) {
         List<Subschema> branches = reader.list(keyword);
-        var result = new Findings();
-        List<Findings> failures = new ArrayList<>();
+        var result = new JsonFindings();
+        List<JsonFindings> failures = new ArrayList<>();
         List<Integer> overlapping = new ArrayList<>();
         for (int i = 0; i < branches.size(); i++) {
             if (!areDisjoint(values, comparison.valuesOf(branches.get(i)), DISCRIMINATOR_DEPTH)) overlapping.add(i);
         }
         for (int i : overlapping) {
-            Findings attempt = comparison.check(branches.get(i), values, at.child(keyword, i));
+            JsonFindings attempt = comparison.check(branches.get(i), values, at.child(keyword, i));
             if (attempt.isCompatible()) {
                 result.addAll(attempt);
                 if (keyword.equals("oneOf") && overlapping.size() > 1) reportOverlap(values, result);
@@ -88,7 +88,7 @@ final class CombinationRules {
 
     /// Adding an event type to a `oneOf` of open objects is common, and registries accept it. Replacing `anyOf` with
     /// `oneOf` is a real restriction.
-    private void reportOverlap(ValueSet values, Findings result) {
+    private void reportOverlap(ValueSet values, JsonFindings result) {
         String reason = "a value of {writer} may match several branches of oneOf in {reader}, which rejects it then";
         if (values.decided().stream().anyMatch(union -> union.keyword().equals("anyOf"))) {
             result.problem(at.child("oneOf"), reason, "Keep anyOf", "Keep oneOf");

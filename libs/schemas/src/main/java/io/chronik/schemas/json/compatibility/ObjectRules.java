@@ -24,9 +24,9 @@ final class ObjectRules {
     private final Subschema reader;
     private final ValueSet written;
     private final Pointer at;
-    private final Findings findings;
+    private final JsonFindings findings;
 
-    ObjectRules(SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, Findings findings) {
+    ObjectRules(SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, JsonFindings findings) {
         this.comparison = comparison;
         this.budget = comparison.budget();
         this.lookup = new PropertyLookup(comparison);
@@ -71,7 +71,7 @@ final class ObjectRules {
         Pointer property = at.child("properties", name);
         ValueSet values = lookup.writtenBy(written, name);
         for (Subschema schema : lookup.readBy(reader, name)) {
-            Findings result = comparison.check(schema, values, property);
+            JsonFindings result = comparison.check(schema, values, property);
             if (result.isCompatible()) {
                 findings.addAll(result);
             } else if (schema.kinds().isEmpty()) {
@@ -131,7 +131,7 @@ final class ObjectRules {
         if (rest.acceptsAnything()) return;
         String keyword =
                 reader.child("additionalProperties") != null ? "additionalProperties" : "unevaluatedProperties";
-        Findings result = checkUnnamed(
+        JsonFindings result = checkUnnamed(
                 rest,
                 pattern -> declarers.stream()
                         .noneMatch(declarer -> declarer.map("patternProperties").containsKey(pattern)),
@@ -161,14 +161,14 @@ final class ObjectRules {
     /// Checks the properties that the writer does not name. One part that constrains them enough is sufficient.
     ///
     /// @param relevant whether a pattern of the writer can match a name that `schema` applies to
-    private Findings checkUnnamed(Subschema schema, Predicate<String> relevant, Pointer place) {
-        Findings result = comparison.check(schema, ValueSet.EVERYTHING, place);
+    private JsonFindings checkUnnamed(Subschema schema, Predicate<String> relevant, Pointer place) {
+        JsonFindings result = comparison.check(schema, ValueSet.EVERYTHING, place);
         for (Subschema part : written.parts()) {
             if (result.isCompatible()) break;
             Set<Subschema> declarers = lookup.declarers(part, Subschema::inPlace);
             Subschema rest = lookup.rest(part, declarers);
             if (rest.acceptsAnything()) continue;
-            result = new Findings();
+            result = new JsonFindings();
             result.addAll(comparison.check(schema, comparison.valuesOf(rest), place));
             for (Subschema declarer : declarers) {
                 for (var entry : declarer.map("patternProperties").entrySet()) {
@@ -201,7 +201,7 @@ final class ObjectRules {
         if (schema == null) return;
         ValueSet names = ValueSet.of(written.children("propertyNames"), budget);
         if (names.isEmpty()) return;
-        Findings result = comparison.check(schema, names.only(ValueKind.STRING), at.child("propertyNames"));
+        JsonFindings result = comparison.check(schema, names.only(ValueKind.STRING), at.child("propertyNames"));
         if (result.isCompatible() || !allowsOnlyNamesOf(schema)) findings.addAll(result);
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 final class ScalarRules {
     private ScalarRules() {}
 
-    static void checkType(Subschema reader, ValueSet written, Pointer at, Findings findings) {
+    static void checkType(Subschema reader, ValueSet written, Pointer at, JsonFindings findings) {
         if (reader.kinds().containsAll(written.kinds())) return;
         String read = reader.kinds().isEmpty() ? "no value" : String.join(" or ", ValueKind.typeNames(reader.kinds()));
         String wrote = written.kinds().size() == ValueKind.values().length
@@ -29,7 +29,7 @@ final class ScalarRules {
                         + ", or use a new property for the new type");
     }
 
-    static void check(Subschema reader, ValueSet written, Pointer at, Findings findings) {
+    static void check(Subschema reader, ValueSet written, Pointer at, JsonFindings findings) {
         checkListedValues(reader, written, at, findings);
         if (written.kinds().contains(ValueKind.INTEGER) || written.kinds().contains(ValueKind.FRACTION)) {
             checkBound(reader, written, "minimum", "exclusiveMinimum", at, findings);
@@ -46,7 +46,7 @@ final class ScalarRules {
 
     /// @param implied the least size that the writer's other keywords allow
     static void checkMinimumSize(
-            Subschema reader, ValueSet written, String keyword, int implied, Pointer at, Findings findings) {
+            Subschema reader, ValueSet written, String keyword, int implied, Pointer at, JsonFindings findings) {
         int limit = reader.assertion(keyword).asInt(0);
         if (implied < limit && written.assertions(keyword).stream().noneMatch(size -> size.intValue() >= limit)) {
             findings.stricter(at, keyword, Integer.toString(limit));
@@ -55,14 +55,14 @@ final class ScalarRules {
 
     /// @param implied the greatest size that the writer's other keywords allow
     static void checkMaximumSize(
-            Subschema reader, ValueSet written, String keyword, int implied, Pointer at, Findings findings) {
+            Subschema reader, ValueSet written, String keyword, int implied, Pointer at, JsonFindings findings) {
         int limit = reader.assertion(keyword).asInt(Integer.MAX_VALUE);
         if (implied > limit && written.assertions(keyword).stream().noneMatch(size -> size.intValue() <= limit)) {
             findings.stricter(at, keyword, Integer.toString(limit));
         }
     }
 
-    static void checkUnchanged(Subschema reader, ValueSet written, String keyword, Pointer at, Findings findings) {
+    static void checkUnchanged(Subschema reader, ValueSet written, String keyword, Pointer at, JsonFindings findings) {
         JsonNode value = reader.assertion(keyword);
         if (value.isMissingNode() || written.assertions(keyword).contains(value)) return;
         findings.stricter(
@@ -72,7 +72,7 @@ final class ScalarRules {
     }
 
     /// The writer has no `enum` or `const` here, so only null and the booleans can be listed in full.
-    private static void checkListedValues(Subschema reader, ValueSet written, Pointer at, Findings findings) {
+    private static void checkListedValues(Subschema reader, ValueSet written, Pointer at, JsonFindings findings) {
         for (String keyword : List.of("enum", "const")) {
             if (reader.assertion(keyword).isMissingNode()) continue;
             List<String> listed = reader.assertion(keyword)
@@ -108,7 +108,7 @@ final class ScalarRules {
     }
 
     private static void checkBound(
-            Subschema reader, ValueSet written, String inclusive, String exclusive, Pointer at, Findings findings) {
+            Subschema reader, ValueSet written, String inclusive, String exclusive, Pointer at, JsonFindings findings) {
         boolean integers = !written.kinds().contains(ValueKind.FRACTION);
         List<String> keywords = List.of(inclusive, exclusive);
         for (String keyword : keywords) {
@@ -122,7 +122,7 @@ final class ScalarRules {
         }
     }
 
-    private static void checkMultipleOf(Subschema reader, ValueSet written, Pointer at, Findings findings) {
+    private static void checkMultipleOf(Subschema reader, ValueSet written, Pointer at, JsonFindings findings) {
         if (reader.assertion("multipleOf").isMissingNode()) return;
         BigDecimal divisor = reader.assertion("multipleOf").decimalValue();
         if (!written.kinds().contains(ValueKind.FRACTION) && BoundedDialect.isMultiple(BigDecimal.ONE, divisor)) return;

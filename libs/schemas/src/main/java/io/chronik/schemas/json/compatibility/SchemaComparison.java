@@ -31,7 +31,7 @@ public final class SchemaComparison {
     private final boolean lenient;
 
     /// A question that is still open has an empty answer here, which ends the recursion of recursive schemas.
-    private final Map<Question, Findings> answers = new HashMap<>();
+    private final Map<Question, JsonFindings> answers = new HashMap<>();
     /// The questions that were answered with yes, in order. They may rely on an open question.
     private final List<Question> accepted = new ArrayList<>();
 
@@ -42,7 +42,7 @@ public final class SchemaComparison {
 
     public static CompatibilityReport compare(SchemaGraph reader, SchemaGraph writer, CompatibilityCheck check) {
         var comparison = new SchemaComparison(GraphValidator.forAnySubschema(reader, writer), check.lenient());
-        var findings = new Findings();
+        var findings = new JsonFindings();
         try {
             findings.addAll(comparison.check(reader.root(), comparison.valuesOf(writer.root()), Pointer.ROOT));
         } catch (UndecidableException undecidable) {
@@ -54,18 +54,18 @@ public final class SchemaComparison {
     }
 
     /// The caller must not change the result.
-    Findings check(Subschema reader, ValueSet written, Pointer at) {
+    JsonFindings check(Subschema reader, ValueSet written, Pointer at) {
         budget.spend(20);
-        if (reader.acceptsAnything() || written.isEmpty()) return new Findings();
+        if (reader.acceptsAnything() || written.isEmpty()) return new JsonFindings();
         budget.spend(200 + 50L * written.parts().size());
         var question = new Question(reader, written);
-        Findings known = answers.putIfAbsent(question, new Findings());
+        JsonFindings known = answers.putIfAbsent(question, new JsonFindings());
         if (known != null) return known;
         int acceptedBefore = accepted.size();
         // A level of the comparison takes twice the stack of a keyword in a validation.
         budget.enter();
         budget.enter();
-        Findings findings = answer(reader, written, at);
+        JsonFindings findings = answer(reader, written, at);
         budget.leave();
         budget.leave();
         answers.put(question, findings);
@@ -101,24 +101,24 @@ public final class SchemaComparison {
         return values.parts().stream().allMatch(part -> validator.accepts(part, value, budget));
     }
 
-    private Findings answer(Subschema reader, ValueSet written, Pointer at) {
+    private JsonFindings answer(Subschema reader, ValueSet written, Pointer at) {
         for (Subschema part : written.parts()) {
-            if (equivalence.same(reader, part)) return new Findings();
+            if (equivalence.same(reader, part)) return new JsonFindings();
         }
         Optional<List<JsonNode>> candidates = written.candidates(budget);
         if (candidates.isPresent()) return checkEachValue(reader, written, candidates.get(), at);
-        Findings whole = checkKeywords(reader, written, at);
+        JsonFindings whole = checkKeywords(reader, written, at);
         Optional<ValueSet.Union> union = written.undecidedUnion();
         if (whole.isProven() || union.isEmpty()) return whole;
-        var findings = new Findings();
+        var findings = new JsonFindings();
         for (Subschema branch : union.get().branches()) {
             findings.addAll(check(reader, written.choosing(union.get(), branch, budget), at));
         }
         return findings;
     }
 
-    private Findings checkEachValue(Subschema reader, ValueSet written, List<JsonNode> candidates, Pointer at) {
-        var findings = new Findings();
+    private JsonFindings checkEachValue(Subschema reader, ValueSet written, List<JsonNode> candidates, Pointer at) {
+        var findings = new JsonFindings();
         List<String> lost = candidates.stream()
                 .filter(value -> !validator.accepts(reader, value, budget) && contains(written, value))
                 .map(JsonText::sorted)
@@ -133,8 +133,8 @@ public final class SchemaComparison {
         return findings;
     }
 
-    private Findings checkKeywords(Subschema reader, ValueSet written, Pointer at) {
-        var findings = new Findings();
+    private JsonFindings checkKeywords(Subschema reader, ValueSet written, Pointer at) {
+        var findings = new JsonFindings();
         ScalarRules.checkType(reader, written, at, findings);
         if (!findings.isCompatible()) return findings;
         ScalarRules.check(reader, written, at, findings);

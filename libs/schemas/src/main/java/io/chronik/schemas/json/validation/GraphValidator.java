@@ -61,12 +61,12 @@ public final class GraphValidator {
     }
 
     /// The first reason why `value` is not valid, or cannot be checked.
-    public Optional<Violation> firstViolation(Subschema schema, JsonNode value, WorkBudget budget) {
+    public Optional<JsonViolation> firstViolation(Subschema schema, JsonNode value, WorkBudget budget) {
         var run = new ValidationRun(this, budget);
         try {
-            return run.firstError(compiled(schema), value).map(Violation::of);
+            return run.firstError(compiled(schema), value).map(JsonViolation::of);
         } catch (UndecidableException undecidable) {
-            return Optional.of(new Violation(
+            return Optional.of(new JsonViolation(
                     run.location(), "cannot be checked against the schema, because " + undecidable.getMessage()));
         }
     }

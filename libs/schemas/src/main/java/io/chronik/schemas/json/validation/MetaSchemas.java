@@ -33,7 +33,7 @@ public final class MetaSchemas {
     public static void check(JsonNode schema, int textChars) throws InvalidSchemaException {
         Draft draft = Draft.of(schema, Draft.DRAFT_7);
         MetaSchema meta = LOADED.computeIfAbsent(draft, MetaSchemas::load);
-        Optional<Violation> violation =
+        Optional<JsonViolation> violation =
                 meta.validator().firstViolation(meta.root(), schema, WorkBudget.forValidating(textChars));
         if (violation.isPresent()) {
             throw new InvalidSchemaException("not a valid JSON Schema of " + draft.directory() + ": "

@@ -26,7 +26,7 @@ final class Declarations {
 
     /// Records the position of a declaration, and returns its full name.
     String declare(String scope, String name, Location location) throws InvalidSchemaException {
-        String fullName = Names.qualify(scope, name);
+        String fullName = DerivedNames.qualify(scope, name);
         positions.put(fullName, source.tokenAt(location));
         budget.addName(fullName);
         return fullName;

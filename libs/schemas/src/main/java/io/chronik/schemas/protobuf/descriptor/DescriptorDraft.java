@@ -74,7 +74,7 @@ final class DescriptorDraft {
         for (String name : element.getWeakImports()) {
             file.addWeakDependency(file.getDependencyCount()).addDependency(name);
         }
-        for (Token name : source.importedFiles()) {
+        for (ProtoToken name : source.importedFiles()) {
             declarations
                     .positions()
                     .put(

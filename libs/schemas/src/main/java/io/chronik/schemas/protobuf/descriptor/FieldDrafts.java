@@ -56,7 +56,7 @@ final class FieldDrafts {
         declarations.declare(scope, name, element.getLocation());
         return message.addFieldBuilder()
                 .setName(name)
-                .setJsonName(Names.jsonName(name))
+                .setJsonName(DerivedNames.jsonName(name))
                 .setNumber(element.getTag())
                 .setLabel(label(element.getLabel()))
                 .setType(FieldDescriptorProto.Type.TYPE_GROUP)
@@ -101,7 +101,7 @@ final class FieldDrafts {
 
     private void addMap(DescriptorProto.Builder message, String scope, FieldElement element)
             throws InvalidSchemaException {
-        var entry = message.addNestedTypeBuilder().setName(Names.mapEntryName(element.getName()));
+        var entry = message.addNestedTypeBuilder().setName(DerivedNames.mapEntryName(element.getName()));
         entry.getOptionsBuilder().setMapEntry(true);
         String entryName = declarations.declare(scope, entry.getName(), element.getLocation());
         String[] types = element.getType()
@@ -136,7 +136,7 @@ final class FieldDrafts {
     private void describe(FieldDescriptorProto.Builder field, String scope, FieldElement element)
             throws InvalidSchemaException {
         declarations.declare(scope, element.getName(), element.getLocation());
-        field.setName(element.getName()).setNumber(element.getTag()).setJsonName(Names.jsonName(element.getName()));
+        field.setName(element.getName()).setNumber(element.getTag()).setJsonName(DerivedNames.jsonName(element.getName()));
         List<RawOption> others = new ArrayList<>();
         for (RawOption option : source.options(element.getOptions())) {
             switch (option.name()) {

@@ -42,10 +42,10 @@ record Linker(VisibleNames names, Positions positions, SizeBudget budget) {
     }
 
     private static void requireShort(String scope, String name) throws InvalidSchemaException {
-        String fullName = Names.qualify(scope, name);
-        if (fullName.length() <= Names.MAX_CHARS + 1) return;
+        String fullName = DerivedNames.qualify(scope, name);
+        if (fullName.length() <= DerivedNames.MAX_CHARS + 1) return;
         throw new InvalidSchemaException(fullName.substring(0, 40) + "...: the full name is longer than the limit of "
-                + Names.MAX_CHARS + " characters");
+                + DerivedNames.MAX_CHARS + " characters");
     }
 
     FileDescriptor link(FileDescriptorProto.Builder file, List<FileDescriptor> imports) throws InvalidSchemaException {
@@ -54,7 +54,7 @@ record Linker(VisibleNames names, Positions positions, SizeBudget budget) {
         for (var field : file.getExtensionBuilderList()) resolve(scope, field);
         for (var service : file.getServiceBuilderList()) {
             for (var method : service.getMethodBuilderList()) {
-                String name = Names.qualify(scope, service.getName()) + "." + method.getName();
+                String name = DerivedNames.qualify(scope, service.getName()) + "." + method.getName();
                 method.setInputType(
                         "." + type(scope, method.getInputType(), name).fullName());
                 method.setOutputType(
@@ -73,14 +73,14 @@ record Linker(VisibleNames names, Positions positions, SizeBudget budget) {
     }
 
     private void resolve(String parent, DescriptorProto.Builder message) throws InvalidSchemaException {
-        String scope = Names.qualify(parent, message.getName());
+        String scope = DerivedNames.qualify(parent, message.getName());
         for (var nested : message.getNestedTypeBuilderList()) resolve(scope, nested);
         for (var field : message.getFieldBuilderList()) resolve(scope, field);
         for (var field : message.getExtensionBuilderList()) resolve(scope, field);
     }
 
     private void resolve(String scope, FieldDescriptorProto.Builder field) throws InvalidSchemaException {
-        String name = Names.qualify(scope, field.getName());
+        String name = DerivedNames.qualify(scope, field.getName());
         if (field.hasExtendee()) {
             field.setExtendee("." + type(scope, field.getExtendee(), name).fullName());
         }
@@ -96,8 +96,8 @@ record Linker(VisibleNames names, Positions positions, SizeBudget budget) {
         }
         boolean text = field.getType() == FieldDescriptorProto.Type.TYPE_STRING
                 || field.getType() == FieldDescriptorProto.Type.TYPE_BYTES;
-        if (!text && field.getDefaultValue().length() > Names.MAX_CHARS) {
-            throw positions.error(name, "the default is longer than the limit of " + Names.MAX_CHARS + " characters");
+        if (!text && field.getDefaultValue().length() > DerivedNames.MAX_CHARS) {
+            throw positions.error(name, "the default is longer than the limit of " + DerivedNames.MAX_CHARS + " characters");
         }
     }
 

@@ -63,7 +63,7 @@ final class NestedTypes {
     private static boolean isMap(FieldDescriptorProto field, DescriptorProto type) {
         return type.getOptions().getMapEntry()
                 && field.getLabel() == Label.LABEL_REPEATED
-                && type.getName().equals(Names.mapEntryName(field.getName()))
+                && type.getName().equals(DerivedNames.mapEntryName(field.getName()))
                 && type.getField(0).getNumber() == 1;
     }
 }

@@ -6,12 +6,12 @@ import java.util.Map;
 
 /// Where each declaration of a file starts, by its full name. Empty for a serialized descriptor.
 final class Positions {
-    private final Map<String, Token> starts = new HashMap<>();
+    private final Map<String, ProtoToken> starts = new HashMap<>();
 
     /// Of two declarations with one name the later is kept, which is the one to report.
-    void put(String fullName, Token start) throws InvalidSchemaException {
-        if (fullName.length() > Names.MAX_CHARS) {
-            throw start.error("the full name is longer than the limit of " + Names.MAX_CHARS + " characters");
+    void put(String fullName, ProtoToken start) throws InvalidSchemaException {
+        if (fullName.length() > DerivedNames.MAX_CHARS) {
+            throw start.error("the full name is longer than the limit of " + DerivedNames.MAX_CHARS + " characters");
         }
         starts.put(fullName, start);
     }
@@ -22,7 +22,7 @@ final class Positions {
     }
 
     InvalidSchemaException error(String fullName, String reason) {
-        Token start = starts.get(fullName);
+        ProtoToken start = starts.get(fullName);
         String message = fullName + ": " + reason;
         return start == null ? new InvalidSchemaException(message) : start.error(message);
     }

@@ -78,7 +78,7 @@ final class ProtoPrinter {
     }
 
     private void printBody(String parent, DescriptorProto message) {
-        String scope = Names.qualify(parent, message.getName());
+        String scope = DerivedNames.qualify(parent, message.getName());
         printOptions(parent, message.getOptions());
         var reserved = message.getReservedRangeList().stream()
                 .map(range -> new Range(range.getStart(), range.getEnd() - 1, List.of()));
@@ -143,7 +143,7 @@ final class ProtoPrinter {
     private List<String> fieldOptions(String scope, FieldDescriptorProto field) {
         List<String> all = new ArrayList<>();
         if (field.hasDefaultValue()) all.add("default = " + Literals.printDefault(field));
-        if (field.hasJsonName() && !field.getJsonName().equals(Names.jsonName(field.getName()))) {
+        if (field.hasJsonName() && !field.getJsonName().equals(DerivedNames.jsonName(field.getName()))) {
             all.add("json_name = " + Literals.quote(field.getJsonName()));
         }
         all.addAll(options.print(scope, field.getOptions()));

@@ -6,7 +6,7 @@ import java.util.List;
 ///
 /// @param path the parts of the name; an extension keeps its parentheses
 /// @param value in Protobuf's text format, with uniform whitespace
-record RawOption(Token start, List<String> path, String value) {
+record RawOption(ProtoToken start, List<String> path, String value) {
     String name() {
         return String.join(".", path);
     }

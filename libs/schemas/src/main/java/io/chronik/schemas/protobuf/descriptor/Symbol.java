@@ -34,7 +34,7 @@ final class Symbol {
     }
 
     Symbol define(String name, Kind kind, String file) {
-        Symbol child = children.computeIfAbsent(name, _ -> new Symbol(this, Names.qualify(fullName, name)));
+        Symbol child = children.computeIfAbsent(name, _ -> new Symbol(this, DerivedNames.qualify(fullName, name)));
         byFullName.put(child.fullName, child);
         child.kindByFile.put(file, kind);
         return child;
@@ -60,6 +60,6 @@ final class Symbol {
 
     @Nullable
     Symbol descendant(String dottedName) {
-        return dottedName.isEmpty() ? this : byFullName.get(Names.qualify(fullName, dottedName));
+        return dottedName.isEmpty() ? this : byFullName.get(DerivedNames.qualify(fullName, dottedName));
     }
 }

@@ -11,7 +11,7 @@ final class Tokenizer {
     private static final int MAX_TOP_LEVEL_BLOCKS = 5_000;
 
     private final String text;
-    private final List<Token> tokens = new ArrayList<>();
+    private final List<ProtoToken> tokens = new ArrayList<>();
     private int position;
     private int line = 1;
     private int lineStart;
@@ -23,21 +23,21 @@ final class Tokenizer {
     }
 
     /// The last token is empty, and marks the end of the text.
-    static List<Token> split(String text, SizeBudget budget) throws InvalidSchemaException {
+    static List<ProtoToken> split(String text, SizeBudget budget) throws InvalidSchemaException {
         var tokenizer = new Tokenizer(text);
-        List<Token> tokens = tokenizer.run();
+        List<ProtoToken> tokens = tokenizer.run();
         budget.addText(tokens.size(), tokenizer.topLevelBlocks);
         return tokens;
     }
 
-    private List<Token> run() throws InvalidSchemaException {
+    private List<ProtoToken> run() throws InvalidSchemaException {
         while (position < text.length()) {
             char c = text.charAt(position);
             if (Character.isWhitespace(c)) skipTo(position + 1);
             else if (text.startsWith("//", position)) skipLineComment();
             else if (text.startsWith("/*", position)) skipBlockComment();
             else if (c == '"' || c == '\'') add(stringEnd(c));
-            else if (Token.isWordCharacter(c)) add(wordEnd());
+            else if (ProtoToken.isWordCharacter(c)) add(wordEnd());
             else if (c > ' ' && c < 127) add(position + 1);
             else throw here().error("unexpected character U+%04X".formatted(text.codePointAt(position)));
         }
@@ -75,17 +75,17 @@ final class Tokenizer {
 
     private int wordEnd() throws InvalidSchemaException {
         int end = position;
-        while (end < text.length() && Token.isWordCharacter(text.charAt(end))) end++;
+        while (end < text.length() && ProtoToken.isWordCharacter(text.charAt(end))) end++;
         // The longest full name may be written with a leading dot.
-        if (end - position > Names.MAX_CHARS + 1) {
-            throw here().error("a name or number is longer than the limit of " + Names.MAX_CHARS + " characters");
+        if (end - position > DerivedNames.MAX_CHARS + 1) {
+            throw here().error("a name or number is longer than the limit of " + DerivedNames.MAX_CHARS + " characters");
         }
         return end;
     }
 
     private void add(int end) throws InvalidSchemaException {
         String word = text.substring(position, end);
-        Token token = here().withText(word.length() == 1 ? word.intern() : word);
+        ProtoToken token = here().withText(word.length() == 1 ? word.intern() : word);
         if (depth == 0 && token.is("{") && ++topLevelBlocks > MAX_TOP_LEVEL_BLOCKS) {
             throw token.error("the file has more than the limit of " + MAX_TOP_LEVEL_BLOCKS
                     + " top-level definitions; split it and use references");
@@ -98,7 +98,7 @@ final class Tokenizer {
         position = end;
     }
 
-    private Token here() {
-        return new Token("", line, position - lineStart + 1);
+    private ProtoToken here() {
+        return new ProtoToken("", line, position - lineStart + 1);
     }
 }

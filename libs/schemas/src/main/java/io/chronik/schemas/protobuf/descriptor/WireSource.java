@@ -28,11 +28,11 @@ final class WireSource {
     private static final Pattern SYNTAX_ERROR = Pattern.compile("Syntax error in \\D*(\\d+):\\d+: (.*)");
     private static final Pattern DUPLICATE = Pattern.compile("(\\S+) \\(\\D*(\\d+):\\d+\\) is already defined.*");
 
-    private final List<Token> input;
-    private final List<Token> output = new ArrayList<>();
+    private final List<ProtoToken> input;
+    private final List<ProtoToken> output = new ArrayList<>();
     private final List<RawOption> options = new ArrayList<>();
     private final Deque<String> openBlocks = new ArrayDeque<>();
-    private final List<Token> importedFiles = new ArrayList<>();
+    private final List<ProtoToken> importedFiles = new ArrayList<>();
     private int position;
     private @Nullable Edition edition;
 
@@ -45,7 +45,7 @@ final class WireSource {
     }
 
     ProtoFileElement parse() throws InvalidSchemaException {
-        String lines = String.join("\n", output.stream().map(Token::text).toList());
+        String lines = String.join("\n", output.stream().map(ProtoToken::text).toList());
         try {
             return ProtoParser.Companion.parse(Location.get("schema"), lines);
         } catch (RuntimeException e) {
@@ -58,11 +58,11 @@ final class WireSource {
     }
 
     /// The quoted file names of the import statements.
-    List<Token> importedFiles() {
+    List<ProtoToken> importedFiles() {
         return importedFiles;
     }
 
-    Token tokenAt(Location location) {
+    ProtoToken tokenAt(Location location) {
         return tokenOnLine(location.getLine());
     }
 
@@ -75,7 +75,7 @@ final class WireSource {
     private void replaceEdition() throws InvalidSchemaException {
         output.add(next().withText("syntax"));
         output.add(expect("="));
-        Token year = next();
+        ProtoToken year = next();
         edition = switch (year.text().replace('\'', '"')) {
             case "\"2023\"" -> Edition.EDITION_2023;
             case "\"2024\"" -> Edition.EDITION_2024;
@@ -86,7 +86,7 @@ final class WireSource {
 
     /// Copies up to the next `;`, `{` or `}`.
     private void copyStatement() throws InvalidSchemaException {
-        Token first = peek();
+        ProtoToken first = peek();
         rejectUnsupported();
         String keyword = isGroup() ? "group" : first.text();
         if (first.is("option")) {
@@ -94,7 +94,7 @@ final class WireSource {
             replaceOption();
         }
         while (!peek().is("")) {
-            Token token = next();
+            ProtoToken token = next();
             boolean bareName = edition != null && first.is("reserved") && isReservedName(token);
             output.add(bareName ? token.withText('"' + token.text() + '"') : inDecimal(token));
             if (first.is("import") && token.isString()) importedFiles.add(token);
@@ -106,7 +106,7 @@ final class WireSource {
     }
 
     private void rejectUnsupported() throws InvalidSchemaException {
-        Token first = peek();
+        ProtoToken first = peek();
         if (isGroup() && ("extend".equals(openBlocks.peek()) || "group".equals(openBlocks.peek()))) {
             throw first.error("a group inside a group or an extend block is not supported; use a message field");
         }
@@ -122,13 +122,13 @@ final class WireSource {
         return (peek().is("group") && ahead(2).is("=")) || (ahead(1).is("group") && ahead(3).is("="));
     }
 
-    private boolean isReservedName(Token token) {
-        Token previous = output.getLast();
+    private boolean isReservedName(ProtoToken token) {
+        ProtoToken previous = output.getLast();
         return (previous.is("reserved") || previous.is(","))
                 && Character.isJavaIdentifierStart(token.text().charAt(0));
     }
 
-    private static Token inDecimal(Token token) {
+    private static ProtoToken inDecimal(ProtoToken token) {
         if (!OCTAL_OR_HEX.matcher(token.text()).matches()) return token;
         return token.withText(Long.decode(token.text()).toString());
     }
@@ -142,7 +142,7 @@ final class WireSource {
     }
 
     private void replaceOption() throws InvalidSchemaException {
-        Token start = peek();
+        ProtoToken start = peek();
         List<String> path = optionPath();
         expect("=");
         output.add(start.withText("o = " + options.size()));
@@ -168,12 +168,12 @@ final class WireSource {
     }
 
     private String optionValue() throws InvalidSchemaException {
-        Token start = peek();
+        ProtoToken start = peek();
         if (!start.isString() && !start.is("{") && !start.is("[")) return word("an option value");
         var value = new StringBuilder();
         int depth = 0;
         do {
-            Token token = next();
+            ProtoToken token = next();
             if (token.is("")) throw start.error("the option's value is not closed");
             boolean attached =
                     value.isEmpty() || value.charAt(value.length() - 1) == '[' || ":,;]".contains(token.text());
@@ -188,22 +188,22 @@ final class WireSource {
         return next().text();
     }
 
-    private Token expect(String text) throws InvalidSchemaException {
+    private ProtoToken expect(String text) throws InvalidSchemaException {
         if (!peek().is(text)) throw peek().error("expected '" + text + "'");
         return next();
     }
 
-    private Token next() {
-        Token token = peek();
+    private ProtoToken next() {
+        ProtoToken token = peek();
         position++;
         return token;
     }
 
-    private Token peek() {
+    private ProtoToken peek() {
         return ahead(0);
     }
 
-    private Token ahead(int count) {
+    private ProtoToken ahead(int count) {
         return input.get(Math.min(position + count, input.size() - 1));
     }
 
@@ -214,13 +214,13 @@ final class WireSource {
         }
         Matcher syntax = SYNTAX_ERROR.matcher(wireMessage);
         if (!syntax.lookingAt()) return new InvalidSchemaException("the text is not a valid .proto file");
-        Token token = tokenOnLine(Integer.parseInt(syntax.group(1)));
+        ProtoToken token = tokenOnLine(Integer.parseInt(syntax.group(1)));
         if (!syntax.group(2).startsWith("unexpected label")) return token.error(syntax.group(2));
         return token.error("unexpected '" + token.text() + "'; expected a declaration such as 'message', or a field"
                 + " (without syntax = \"proto3\", a field starts with optional, required or repeated)");
     }
 
-    private Token tokenOnLine(int line) {
+    private ProtoToken tokenOnLine(int line) {
         return output.get(Math.clamp(line - 1L, 0, output.size() - 1));
     }
 }

@@ -151,7 +151,7 @@ final class JsonPrinter {
         Optional<MessageLayout> layout = layouts.forTypeUrl(url);
         if (layout.isEmpty()) return Optional.empty();
         try {
-            PayloadValidator.validate(layout.get(), new WireReader(content), depth);
+            ProtobufValidator.validate(layout.get(), new WireReader(content), depth);
             return Optional.of(MessageView.of(layout.get(), content, depth));
         } catch (Mismatch e) {
             return Optional.empty();

@@ -8,7 +8,7 @@ record MessageCodec(MessageLayout layout, MessageLayouts layouts) implements Pay
     @Override
     public void validate(ByteBuffer payload) throws InvalidPayloadException {
         try {
-            PayloadValidator.validate(layout, new WireReader(payload), 0);
+            ProtobufValidator.validate(layout, new WireReader(payload), 0);
         } catch (Mismatch e) {
             throw e.in(layout);
         }
@@ -43,7 +43,7 @@ record MessageCodec(MessageLayout layout, MessageLayouts layouts) implements Pay
     /// The number of unknown fields in the payload; the highest `int` if it is not valid.
     int misfit(ByteBuffer payload) {
         try {
-            return PayloadValidator.validate(layout, new WireReader(payload), 0);
+            return ProtobufValidator.validate(layout, new WireReader(payload), 0);
         } catch (Mismatch e) {
             return Integer.MAX_VALUE;
         }

@@ -1,15 +1,15 @@
 package io.chronik.search.query.clause;
 
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.scope.SearchScope;
 import org.apache.lucene.search.IndexSearcher;
 
 /// Stops the compilation of a query that has too many clauses. Lucene would notice only after all of them were built.
 final class ClauseBudget {
-    private final Deadline deadline;
+    private final SearchDeadline deadline;
     private int clauses;
 
-    ClauseBudget(Deadline deadline) {
+    ClauseBudget(SearchDeadline deadline) {
         this.deadline = deadline;
     }
 

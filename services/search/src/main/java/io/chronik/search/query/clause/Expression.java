@@ -11,7 +11,7 @@ sealed interface Expression {
 
     record Wildcard(StringPattern pattern) implements Expression {}
 
-    record Range(Bounds bounds) implements Expression {}
+    record Range(RangeEnds bounds) implements Expression {}
 
     record InField(String field, Expression inner) implements Expression {}
 

@@ -2,7 +2,7 @@ package io.chronik.search.query.clause;
 
 import io.chronik.search.query.request.Dates;
 import io.chronik.search.query.request.Element;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import org.apache.lucene.search.Query;
 /// Compiles a query string. Each word is searched in all selected fields, so the words of a query may be in different
 /// fields of a record.
 record ExpressionCompiler(
-        TopicIndex topic,
+        SearchedTopic topic,
         TextQueries texts,
         ValueQueries values,
         Dates dates,
@@ -48,7 +48,7 @@ record ExpressionCompiler(
                                 ? fields.search(0, (field, _) -> values.exists(field.name()))
                                 : MatchAllDocsQuery.INSTANCE);
             }
-            case Expression.Range(Bounds bounds) ->
+            case Expression.Range(RangeEnds bounds) ->
                 Optional.of(fields.search(0, (field, lenient) -> values.range(field, bounds, dates, lenient)));
             case Expression.InField(String name, Expression.Words words)
             when name.equals("_exists_") -> Optional.of(values.exists(words.text()));

@@ -8,7 +8,7 @@ import io.chronik.search.query.request.Element;
 import io.chronik.search.query.request.Glob;
 import io.chronik.search.query.scope.Coverage;
 import io.chronik.search.query.scope.FieldRef;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ final class FieldSelection {
     }
 
     /// An empty list selects all fields.
-    FieldSelection(TopicIndex topic, List<Element> entries, boolean isLenient) {
+    FieldSelection(SearchedTopic topic, List<Element> entries, boolean isLenient) {
         Glob.checkCount(entries);
         coverage = topic.coverage();
         for (Element entry : entries.isEmpty() ? List.of(new Element("fields", "*")) : entries) {

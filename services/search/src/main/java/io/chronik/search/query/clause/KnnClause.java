@@ -4,7 +4,7 @@ import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.mapping.VectorField;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.scope.SearchScope;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -22,11 +22,11 @@ final class KnnClause {
     private static final int MAX_PER_REQUEST = 16;
 
     private final SearchScope scope;
-    private final TopicIndex topic;
+    private final SearchedTopic topic;
     private final int defaultK;
     private int searches;
 
-    KnnClause(SearchScope scope, TopicIndex topic, int defaultK) {
+    KnnClause(SearchScope scope, SearchedTopic topic, int defaultK) {
         this.scope = scope;
         this.topic = topic;
         this.defaultK = defaultK;

@@ -2,12 +2,12 @@ package io.chronik.search.query.clause;
 
 import io.chronik.search.query.request.Dates;
 import io.chronik.search.query.request.Element;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import java.util.List;
 import org.apache.lucene.search.Query;
 
 /// The clauses that take text as a user types it.
-record MatchClauses(TopicIndex topic, TextQueries texts, ValueQueries values, Dates dates) {
+record MatchClauses(SearchedTopic topic, TextQueries texts, ValueQueries values, Dates dates) {
     static final int MAX_SLOP = 10_000;
 
     Query match(FieldClause clause) {

@@ -5,7 +5,7 @@ import io.chronik.search.query.request.Dates;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.SearchScope;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.lucene.search.BooleanClause;
@@ -21,7 +21,7 @@ public final class QueryCompiler {
 
     private static final int MAX_TERMS = 65_536;
 
-    private final TopicIndex topic;
+    private final SearchedTopic topic;
     private final long nowMs;
     private final ClauseBudget budget;
     private final ValueQueries values;
@@ -31,7 +31,7 @@ public final class QueryCompiler {
     private int depth;
 
     /// @param defaultK the number of neighbours of a `knn` clause that has no `k`
-    public QueryCompiler(SearchScope scope, TopicIndex topic, int defaultK) {
+    public QueryCompiler(SearchScope scope, SearchedTopic topic, int defaultK) {
         this.topic = topic;
         nowMs = scope.deadline().nowMs();
         budget = new ClauseBudget(scope.deadline());
@@ -128,7 +128,7 @@ public final class QueryCompiler {
         Element field = clause.onlyMember("field");
         Element options = new Element(clause.name(), field.value())
                 .allow("gt", "gte", "lt", "lte", "format", "time_zone", "boost");
-        var bounds = new Bounds(
+        var bounds = new RangeEnds(
                 options.find("gt", "gte"), !options.has("gt"), options.find("lt", "lte"), !options.has("lt"));
         return boosted(values.range(topic.field(field.name()), bounds, new Dates(options, nowMs), false), options);
     }

@@ -155,7 +155,7 @@ final class QueryStringParser {
         Optional<Element> upper = bound();
         skipSpaces();
         if (!isAt("]}")) throw error("a range must end with ] or }");
-        return new Expression.Range(new Bounds(lower, includesLower, upper, text.charAt(at++) == ']'));
+        return new Expression.Range(new RangeEnds(lower, includesLower, upper, text.charAt(at++) == ']'));
     }
 
     private Expression comparison() {
@@ -164,8 +164,8 @@ final class QueryStringParser {
         Optional<Element> bound = bound();
         return new Expression.Range(
                 isLower
-                        ? new Bounds(bound, isInclusive, Optional.empty(), true)
-                        : new Bounds(Optional.empty(), true, bound, isInclusive));
+                        ? new RangeEnds(bound, isInclusive, Optional.empty(), true)
+                        : new RangeEnds(Optional.empty(), true, bound, isInclusive));
     }
 
     private Optional<Element> bound() {

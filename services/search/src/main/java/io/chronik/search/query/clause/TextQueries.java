@@ -4,11 +4,11 @@ import io.chronik.base.Cap;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.FieldQueries;
 import io.chronik.search.mapping.Mapping;
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.SearchScope;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,15 +43,15 @@ final class TextQueries {
     /// Up to this many strings are looked up through the postings of their words, and more by a scan of doc values.
     private static final Cap MAX_LOOKUPS = Cap.of("search.lookups", 64, 1);
 
-    private final TopicIndex topic;
+    private final SearchedTopic topic;
     private final ClauseBudget budget;
     private final ValueQueries values;
-    private final Deadline deadline;
+    private final SearchDeadline deadline;
     private final Map<String, List<Word>> analyzed = new HashMap<>();
 
     private record Word(BytesRef bytes, int position) {}
 
-    TextQueries(TopicIndex topic, ClauseBudget budget, ValueQueries values, Deadline deadline) {
+    TextQueries(SearchedTopic topic, ClauseBudget budget, ValueQueries values, SearchDeadline deadline) {
         this.topic = topic;
         this.budget = budget;
         this.values = values;

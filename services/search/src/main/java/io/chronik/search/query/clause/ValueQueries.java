@@ -12,7 +12,7 @@ import io.chronik.search.query.request.Glob;
 import io.chronik.search.query.request.Numbers;
 import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.HitIds;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,7 +42,7 @@ import org.apache.lucene.util.NumericUtils;
 
 /// Queries for whole values: numbers, dates, booleans and keywords. All have constant scores. A field whose records
 /// disagree about its type is searched in every type that the value can have.
-record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
+record ValueQueries(SearchedTopic topic, ClauseBudget budget, Dates defaultDates) {
     /// Stands for infinity among finite numbers.
     private static final BigDecimal HUGE = BigDecimal.TEN.pow(1_200);
 
@@ -58,7 +58,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
     private Query ownValue(FieldRef field, Element value, boolean isLenient) {
         if (field.name().equals(FieldRef.INDEX) && field.kinds().isEmpty())
             return new Glob(value.text()).matches(topic.view().topic()) ? MatchAllDocsQuery.INSTANCE : Queries.NONE;
-        Bounds bounds = Bounds.exactly(value);
+        RangeEnds bounds = RangeEnds.exactly(value);
         return typeOf(field, bounds, defaultDates)
                 .map(type -> typed(field, type, bounds, defaultDates))
                 .orElseGet(() -> mismatch(field, value, isLenient || field.hasStrings()));
@@ -91,7 +91,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
         return Queries.constant(queries);
     }
 
-    Query range(FieldRef field, Bounds bounds, Dates dates, boolean isLenient) {
+    Query range(FieldRef field, RangeEnds bounds, Dates dates, boolean isLenient) {
         if (bounds.ends().isEmpty()) return exists(field.name());
         Optional<BytesRef> lower = bounds.lower().map(end -> new BytesRef(end.text()));
         Optional<BytesRef> upper = bounds.upper().map(end -> new BytesRef(end.text()));
@@ -100,7 +100,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
         if (type.isPresent() || field.hasStrings())
             topic.comparisons()
                     .put(
-                            new TopicIndex.Comparison(
+                            new SearchedTopic.Comparison(
                                     field.name(),
                                     bounds.ends().stream().map(Element::text).toList()),
                             type.map(ValueType::name).orElse(field.isProse() ? "prose" : "strings"));
@@ -110,7 +110,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
         }
         if (!field.hasStrings()) {
             Element unfit = bounds.ends().stream()
-                    .filter(end -> typeOf(field, Bounds.exactly(end), dates).isEmpty())
+                    .filter(end -> typeOf(field, RangeEnds.exactly(end), dates).isEmpty())
                     .findFirst()
                     .orElse(bounds.ends().getFirst());
             return mismatch(field, unfit, isLenient);
@@ -127,7 +127,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
                 bounds.includesUpper());
     }
 
-    private void warnOfStrings(FieldRef field, Bounds bounds, Dates dates) {
+    private void warnOfStrings(FieldRef field, RangeEnds bounds, Dates dates) {
         topic.coverage().onType(field, ValueType.KEYWORD);
         topic.coverage().onWholeStrings(field);
         boolean hasQuotedNumbers = has(field, FieldKind.LONG) || has(field, FieldKind.DOUBLE);
@@ -206,7 +206,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
     }
 
     /// The type of the field, other than strings, that both bounds fit. `DOUBLE` stands for all numbers.
-    private static Optional<ValueType> typeOf(FieldRef field, Bounds bounds, Dates dates) {
+    private static Optional<ValueType> typeOf(FieldRef field, RangeEnds bounds, Dates dates) {
         List<Element> ends = bounds.ends();
         if (field.hasNumbers()
                 && ends.stream()
@@ -222,7 +222,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
         return Optional.empty();
     }
 
-    private Query typed(FieldRef field, ValueType type, Bounds bounds, Dates dates) {
+    private Query typed(FieldRef field, ValueType type, RangeEnds bounds, Dates dates) {
         if (type == ValueType.BOOLEAN)
             return Queries.constant(List.of(integers(
                     field,
@@ -256,7 +256,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
 
     /// @param parser takes an end, and whether to round it up
     private Query integers(
-            FieldRef field, FieldKind kind, Bounds bounds, BiFunction<Element, Boolean, BigDecimal> parser) {
+            FieldRef field, FieldKind kind, RangeEnds bounds, BiFunction<Element, Boolean, BigDecimal> parser) {
         BigDecimal min = BigDecimal.valueOf(Long.MIN_VALUE);
         BigDecimal max = BigDecimal.valueOf(Long.MAX_VALUE);
         if (bounds.lower().isPresent()) {
@@ -277,7 +277,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
     }
 
     /// As in SQL, NaN is greater than all other numbers.
-    private Query doubles(FieldRef field, Bounds bounds) {
+    private Query doubles(FieldRef field, RangeEnds bounds) {
         return between(
                 field,
                 FieldKind.DOUBLE,
@@ -303,7 +303,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
         return NumericUtils.doubleToSortableLong(number + 0.0);
     }
 
-    private Query decimals(FieldRef field, Bounds bounds) {
+    private Query decimals(FieldRef field, RangeEnds bounds) {
         if (!has(field, FieldKind.DECIMAL)) return Queries.NONE;
         budget.spend();
         return SortedSetDocValuesField.newSlowRangeQuery(

@@ -1,11 +1,11 @@
 package io.chronik.search.query.hit;
 
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.RecordText;
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
 public final class HitFormat {
     private final SourceFilter source;
     private final Optional<Highlighter> highlighter;
-    private final Deadline deadline;
+    private final SearchDeadline deadline;
 
-    public HitFormat(Element request, Deadline deadline) {
+    public HitFormat(Element request, SearchDeadline deadline) {
         source = SourceFilter.of(request);
         highlighter = request.find("highlight").map(Highlighter::new);
         this.deadline = deadline;
     }
 
     /// Returns a function that adds the cursor's record to a hit of this topic.
-    public BiConsumer<RecordCursor, Map<String, @Nullable Object>> writer(
+    public BiConsumer<CommittedRecords, Map<String, @Nullable Object>> writer(
             IndexView index, Query query, RecordDecoder decoder) {
         Optional<QueryWords> words = highlighter.map(_ -> new QueryWords(query, index.analyzer()));
         return (cursor, hit) -> {

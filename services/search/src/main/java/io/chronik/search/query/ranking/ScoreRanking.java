@@ -1,7 +1,7 @@
 package io.chronik.search.query.ranking;
 
 import io.chronik.search.query.scope.SearchScope;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +25,7 @@ public record ScoreRanking(List<ScoreDoc> docs, long matches) {
         List<ScoreDoc> docs = new ArrayList<>();
         long matches = 0;
         for (int i = 0; i < queries.size(); i++) {
-            TopicIndex topic = scope.topics().get(i);
+            SearchedTopic topic = scope.topics().get(i);
             TopDocs best = topic.searcher()
                     .search(queries.get(i), new TopScoreDocCollectorManager(Math.max(1, size), countUpTo));
             for (ScoreDoc hit : best.scoreDocs) docs.add(new ScoreDoc(topic.docBase() + hit.doc, hit.score));

@@ -1,6 +1,6 @@
 package io.chronik.search.query.ranking;
 
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
@@ -44,7 +44,7 @@ final class SegmentSort {
         return best;
     }
 
-    void visitByWindow(LeafReaderContext segment, FixedBitSet matches, Deadline deadline) throws IOException {
+    void visitByWindow(LeafReaderContext segment, FixedBitSet matches, SearchDeadline deadline) throws IOException {
         int maxDoc = segment.reader().maxDoc();
         long[] lowest = new long[Math.ceilDiv(maxDoc, WINDOW_DOCS)];
         long[] highest = new long[lowest.length];
@@ -74,7 +74,7 @@ final class SegmentSort {
     }
 
     /// Scores can be computed only in the order of the index.
-    void visitWithScores(LeafReaderContext segment, FixedBitSet matches, Scorer scorer, Deadline deadline)
+    void visitWithScores(LeafReaderContext segment, FixedBitSet matches, Scorer scorer, SearchDeadline deadline)
             throws IOException {
         SortKey.Codes[] codes = codes();
         long[] row = new long[limit.length];

@@ -5,7 +5,7 @@ import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.SearchScope;
-import io.chronik.search.query.scope.TopicIndex;
+import io.chronik.search.query.scope.SearchedTopic;
 import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -158,7 +158,7 @@ public final class SortOrder {
     private List<Row> collect(int size, List<Query> queries, FixedBitSet matches) throws IOException {
         List<Row> rows = new ArrayList<>();
         if (size == 0) return rows;
-        Map<TopicIndex, Weight> weights = new HashMap<>();
+        Map<SearchedTopic, Weight> weights = new HashMap<>();
         for (int i = 0; needsScores && i < queries.size(); i++) {
             IndexSearcher searcher = scope.topics().get(i).searcher();
             weights.put(
@@ -167,7 +167,7 @@ public final class SortOrder {
         }
         for (LeafReaderContext segment : scope.reader().leaves()) {
             if (segment.reader().maxDoc() == 0) continue;
-            TopicIndex topic = scope.topicOf(segment.docBase);
+            SearchedTopic topic = scope.topicOf(segment.docBase);
             List<SortKey.InSegment> encodings = new ArrayList<>();
             for (SortKey key : keys)
                 encodings.add(key.open(segment.reader(), topic.view().topic()));

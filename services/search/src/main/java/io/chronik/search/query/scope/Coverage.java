@@ -5,7 +5,7 @@ import io.chronik.search.mapping.Gap;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.RecordMapper;
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.request.Glob;
 import java.io.IOException;
@@ -36,11 +36,11 @@ public final class Coverage {
     private final IndexView view;
     private final IndexSearcher searcher;
     private final FieldAccess access;
-    private final Deadline deadline;
+    private final SearchDeadline deadline;
     private final Consumer<String> warnings;
     private final Set<List<?>> checked = new HashSet<>();
 
-    Coverage(IndexView view, IndexSearcher searcher, FieldAccess access, Deadline deadline, Consumer<String> warnings) {
+    Coverage(IndexView view, IndexSearcher searcher, FieldAccess access, SearchDeadline deadline, Consumer<String> warnings) {
         this.view = view;
         this.searcher = searcher;
         this.access = access;

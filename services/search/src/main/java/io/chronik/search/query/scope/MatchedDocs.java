@@ -19,7 +19,7 @@ public final class MatchedDocs {
     public static FixedBitSet of(SearchScope scope, List<Query> queries) throws IOException {
         FixedBitSet matches = new FixedBitSet(scope.reader().maxDoc());
         for (int i = 0; i < queries.size(); i++) {
-            TopicIndex topic = scope.topics().get(i);
+            SearchedTopic topic = scope.topics().get(i);
             // The searcher has no executor, so one thread sets the bits.
             topic.searcher().search(queries.get(i), new CollectorManager<Marker, FixedBitSet>() {
                 @Override

@@ -3,7 +3,7 @@ package io.chronik.search.query.scope;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
-import io.chronik.search.query.request.Deadline;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,15 +33,15 @@ public final class SearchScope implements AutoCloseable {
         IndexSearcher.setMaxClauseCount(MAX_CLAUSES);
     }
 
-    private final List<TopicIndex> topics = new ArrayList<>();
+    private final List<SearchedTopic> topics = new ArrayList<>();
     private final MultiReader reader;
-    private final Deadline deadline;
+    private final SearchDeadline deadline;
     private final Map<String, float[]> embeddings = new HashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean isIncomplete;
 
     /// The caller closes the views afterwards.
-    public SearchScope(List<IndexView> views, Function<IndexView, FieldAccess> accessTo, Deadline deadline)
+    public SearchScope(List<IndexView> views, Function<IndexView, FieldAccess> accessTo, SearchDeadline deadline)
             throws IOException {
         this.deadline = deadline;
         if (views.stream().mapToLong(view -> view.reader().maxDoc()).sum() > IndexWriter.MAX_DOCS)
@@ -63,12 +63,12 @@ public final class SearchScope implements AutoCloseable {
             Coverage coverage = new Coverage(view, searcher, access, deadline, this::warnIncomplete);
             view.omissions().forEach(coverage::warn);
             coverage.unmatched().ifPresent(this::warn);
-            topics.add(new TopicIndex(view, searcher, docBase, coverage, access, new HashMap<>()));
+            topics.add(new SearchedTopic(view, searcher, docBase, coverage, access, new HashMap<>()));
             docBase += view.reader().maxDoc();
         }
     }
 
-    public List<TopicIndex> topics() {
+    public List<SearchedTopic> topics() {
         return topics;
     }
 
@@ -77,11 +77,11 @@ public final class SearchScope implements AutoCloseable {
         return reader;
     }
 
-    public Deadline deadline() {
+    public SearchDeadline deadline() {
         return deadline;
     }
 
-    public TopicIndex topicOf(int doc) {
+    public SearchedTopic topicOf(int doc) {
         return topics.reversed().stream()
                 .filter(topic -> topic.docBase() <= doc)
                 .findFirst()
@@ -116,7 +116,7 @@ public final class SearchScope implements AutoCloseable {
     }
 
     /// A node has one embedding model, so a text is sent to it once for all topics.
-    public float[] embed(TopicIndex topic, String text) {
+    public float[] embed(SearchedTopic topic, String text) {
         deadline.check();
         return embeddings.computeIfAbsent(text, topic.view()::embed);
     }

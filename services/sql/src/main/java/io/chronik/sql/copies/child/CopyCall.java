@@ -1,7 +1,7 @@
 package io.chronik.sql.copies.child;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ClusterAccess;
 
@@ -10,7 +10,7 @@ import io.chronik.api.child.ClusterAccess;
 /// @param range if it is empty, the file has only the topic's current columns
 /// @param maxBytes the file ends after about this many bytes of the log
 public record CopyCall(
-        ClusterAccess access, SourceTopic topic, OffsetRange range, long maxBytes, long bytesPerSecond, String path) {
+        ClusterAccess access, ScannedTopic topic, PartitionRange range, long maxBytes, long bytesPerSecond, String path) {
     public static final ChildProtocol<CopyCall, WrittenFile> PROTOCOL =
             new ChildProtocol<>(CopyCall.class, WrittenFile.class);
 }

@@ -3,9 +3,9 @@ package io.chronik.sql.copies.child;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.admin.record.PartitionSource;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
@@ -25,7 +25,7 @@ final class MeteredSource implements TopicSource {
 
     // Guarded by this object's monitor.
     private long resumeNs = System.nanoTime();
-    private @Nullable OffsetRange unread;
+    private @Nullable PartitionRange unread;
     private long limitBytes;
     private long readBytes;
 
@@ -35,7 +35,7 @@ final class MeteredSource implements TopicSource {
     }
 
     /// Until [#endLimit], `range` is read from its start on, and seems to have no records after about `maxBytes`.
-    synchronized void limit(OffsetRange range, long maxBytes) {
+    synchronized void limit(PartitionRange range, long maxBytes) {
         unread = range;
         limitBytes = maxBytes;
         readBytes = 0;
@@ -55,15 +55,15 @@ final class MeteredSource implements TopicSource {
     }
 
     @Override
-    public synchronized RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
-        OffsetRange limited = unread;
+    public synchronized CommittedRecords read(ScannedTopic topic, PartitionRange range, int maxBytes) {
+        PartitionRange limited = unread;
         if (limited != null && readBytes > 0 && readBytes >= limitBytes)
-            return new RecordCursor(topic.name(), range, new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), 0));
+            return new CommittedRecords(topic.name(), range, new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), 0));
         if (limited != null && (range.partition() != limited.partition() || range.start() != limited.start()))
             throw new IllegalStateException("a copy of " + limited + " must be read in order, but not at " + range);
         while (resumeNs - System.nanoTime() > 0) LockSupport.parkNanos(resumeNs - System.nanoTime());
         long beganNs = System.nanoTime();
-        RecordCursor cursor = source.read(topic, range, maxBytes);
+        CommittedRecords cursor = source.read(topic, range, maxBytes);
         resumeNs = beganNs + TimeUnit.SECONDS.toNanos(cursor.sizeBytes()) / bytesPerSecond;
         if (limited != null) {
             unread = limited.from(cursor.nextOffset());
@@ -73,27 +73,27 @@ final class MeteredSource implements TopicSource {
     }
 
     @Override
-    public List<SourceTopic> topics() {
+    public List<ScannedTopic> topics() {
         return source.topics();
     }
 
     @Override
-    public Optional<SourceTopic> find(String name) {
+    public Optional<ScannedTopic> find(String name) {
         return source.find(name);
     }
 
     @Override
-    public List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions) {
+    public List<PartitionRange> ranges(ScannedTopic topic, Collection<Integer> partitions) {
         return source.ranges(topic, partitions);
     }
 
     @Override
-    public OptionalLong firstAtOrAfter(SourceTopic topic, int partition, long timestampMs) {
+    public OptionalLong firstAtOrAfter(ScannedTopic topic, int partition, long timestampMs) {
         return source.firstAtOrAfter(topic, partition, timestampMs);
     }
 
     @Override
-    public List<OffsetRange> between(SourceTopic topic, List<OffsetRange> ranges, long firstMs, long lastMs) {
+    public List<PartitionRange> between(ScannedTopic topic, List<PartitionRange> ranges, long firstMs, long lastMs) {
         return source.between(topic, ranges, firstMs, lastMs);
     }
 

@@ -2,9 +2,9 @@ package io.chronik.sql.copies.child;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.disk.Checksums;
@@ -45,7 +45,7 @@ public final class ParquetWriter {
     /// See [CopyCall].
     ///
     /// @throws Failure if the records cannot be read, or the file cannot be written
-    public WrittenFile write(SourceTopic topic, OffsetRange range, long maxBytes, Path path) {
+    public WrittenFile write(ScannedTopic topic, PartitionRange range, long maxBytes, Path path) {
         try (DuckDBConnection connection = open()) {
             TopicTables tables = new TopicTables(connection, source);
             TopicTable table = tables.open(topic.name())
@@ -86,9 +86,9 @@ public final class ParquetWriter {
     }
 
     /// DuckDB can limit a row group's bytes only if it may reorder the rows, so this estimates from the first records.
-    private long rowGroupRecords(SourceTopic topic, OffsetRange range) {
+    private long rowGroupRecords(ScannedTopic topic, PartitionRange range) {
         if (range.isEmpty()) return MAX_ROW_GROUP_RECORDS;
-        RecordCursor first = source.read(topic, range, 64 << 10);
+        CommittedRecords first = source.read(topic, range, 64 << 10);
         long records = 0;
         long bytes = 1;
         for (; first.next(); records++) bytes += Math.max(0, first.keyLength()) + 2L * Math.max(0, first.valueLength());
@@ -97,7 +97,7 @@ public final class ParquetWriter {
                 : Math.clamp(ROW_GROUP_BYTES * records / bytes, 1, MAX_ROW_GROUP_RECORDS);
     }
 
-    private static String copy(TopicTable table, OffsetRange range, Path path, long rowGroupRecords) {
+    private static String copy(TopicTable table, PartitionRange range, Path path, long rowGroupRecords) {
         String columns = columnsOf(table).stream()
                 .map(column -> ParquetSql.cast(column, column.type(), ParquetSql.storedType(column.type())))
                 .collect(Collectors.joining(", "));

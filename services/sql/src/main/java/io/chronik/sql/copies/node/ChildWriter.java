@@ -2,8 +2,8 @@ package io.chronik.sql.copies.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.client.Impersonation;
@@ -47,7 +47,7 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
     }
 
     @Override
-    public WrittenFile write(SourceTopic topic, OffsetRange range, long maxBytes, Path path) {
+    public WrittenFile write(ScannedTopic topic, PartitionRange range, long maxBytes, Path path) {
         if (!cluster.node().config().settings().flag("chronik.sql.enable"))
             throw new Failure("SQL is disabled on this node (chronik.sql.enable)");
         if (lastDeath != null && System.nanoTime() - lastUsedNs < RESTART_PAUSE_NS) throw new Failure(lastDeath);

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.Uuid;
 
 /// The leaders of this node's cluster.
-public final class ClusterLeadership implements Leadership {
+public final class ClusterLeadership implements TopicLeadership {
     private final ServiceCluster cluster;
     private final BooleanSupplier isServing;
 

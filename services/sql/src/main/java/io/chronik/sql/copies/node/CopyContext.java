@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 /// @param clockMs monotonic
 /// @param maxFileBytes about how many bytes of the log go into one file
 record CopyContext(
-        Leadership leadership,
+        TopicLeadership leadership,
         CopyWriter writer,
         SchemaChecks.Registry registry,
         Optional<ClaimedStore> store,

@@ -1,13 +1,13 @@
 package io.chronik.sql.copies.node;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.sql.copies.child.WrittenFile;
 import java.nio.file.Path;
 
 /// Writes one file; see `CopyCall`. Blocks, and throws a `Failure`.
 interface CopyWriter {
-    WrittenFile write(SourceTopic topic, OffsetRange range, long maxBytes, Path path);
+    WrittenFile write(ScannedTopic topic, PartitionRange range, long maxBytes, Path path);
 
     /// The cause of a failure that a smaller file may avoid.
     final class OutOfMemory extends RuntimeException {

@@ -1,7 +1,7 @@
 package io.chronik.sql.copies.node;
 
 import io.chronik.admin.carrier.RegistryConnection;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaLookup;
 import io.chronik.admin.schema.SchemaLookups;
@@ -118,7 +118,7 @@ final class NodeCopies implements AutoCloseable {
     }
 
     /// Asks the leaders, so that it includes all records that were acknowledged before the call.
-    CopyStatus status(TopicImage topic) {
+    ParquetCopyStatus status(TopicImage topic) {
         Map<Integer, LeaderLog> logs =
                 context.leadership().logs(topic.id(), source(topic).partitions());
         TopicCopier copier = copiers.get(topic.id());
@@ -126,15 +126,15 @@ final class NodeCopies implements AutoCloseable {
         long lag = logs.values().stream()
                 .mapToLong(log -> CopyPlanner.lag(List.of(), log))
                 .sum();
-        return new CopyStatus(topic.name(), false, 0, 0, lag, 0, List.of(), 0);
+        return new ParquetCopyStatus(topic.name(), false, 0, 0, lag, 0, List.of(), 0);
     }
 
     /// The status as of each topic's last round.
-    List<CopyStatus> lastStatus() {
+    List<ParquetCopyStatus> lastStatus() {
         return copiers.values().stream()
                 .map(copier ->
                         copier.status(copier.lastLogs(), copier.lastLogs().size()))
-                .sorted(Comparator.comparing(CopyStatus::topic))
+                .sorted(Comparator.comparing(ParquetCopyStatus::topic))
                 .toList();
     }
 
@@ -197,7 +197,7 @@ final class NodeCopies implements AutoCloseable {
     }
 
     private boolean round(String name) throws IOException {
-        Optional<SourceTopic> topic = open(name);
+        Optional<ScannedTopic> topic = open(name);
         if (topic.isEmpty()) return false;
         Uuid id = topic.get().id();
         return copier(id)
@@ -206,11 +206,11 @@ final class NodeCopies implements AutoCloseable {
     }
 
     /// Gives the topic a copier if it has none. Empty if the topic wants no copies.
-    private Optional<SourceTopic> open(String name) throws IOException {
+    private Optional<ScannedTopic> open(String name) throws IOException {
         Optional<TopicImage> found = cluster.metadata().image().topic(name);
         if (found.isEmpty() || !isWanted(found.get().id())) return Optional.empty();
         processes.claimDirectory();
-        SourceTopic topic = source(found.get());
+        ScannedTopic topic = source(found.get());
         if (!copiers.containsKey(topic.id())) copiers.put(topic.id(), new TopicCopier(context, sqlDirectory, topic));
         return Optional.of(topic);
     }
@@ -258,8 +258,8 @@ final class NodeCopies implements AutoCloseable {
         return space.limits().totalBytes() / 100 * DEFAULT_CACHE_PERCENT;
     }
 
-    private static SourceTopic source(TopicImage topic) {
-        return new SourceTopic(topic.name(), topic.id(), topic.partitions().size(), false, true);
+    private static ScannedTopic source(TopicImage topic) {
+        return new ScannedTopic(topic.name(), topic.id(), topic.partitions().size(), false, true);
     }
 
     @Override

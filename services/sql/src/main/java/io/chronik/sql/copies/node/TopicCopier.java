@@ -1,7 +1,7 @@
 package io.chronik.sql.copies.node;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.bucket.BucketLayout;
 import io.chronik.sql.copies.bucket.TopicObjects;
@@ -58,7 +58,7 @@ final class TopicCopier {
     private final LayoutRefresh refresh = new LayoutRefresh();
     private final LayoutRefresh evictedRefresh = new LayoutRefresh();
     private final AtomicBoolean doubtsColumns = new AtomicBoolean();
-    private volatile SourceTopic topic;
+    private volatile ScannedTopic topic;
     private volatile Map<Integer, LeaderLog> lastLogs = Map.of();
     private volatile OptionalLong layout = OptionalLong.empty();
     /// Shrinks if the records need too much memory.
@@ -66,7 +66,7 @@ final class TopicCopier {
 
     private long nextColumnCheckMs = Long.MIN_VALUE;
 
-    TopicCopier(CopyContext context, Path sqlDirectory, SourceTopic topic) throws IOException {
+    TopicCopier(CopyContext context, Path sqlDirectory, ScannedTopic topic) throws IOException {
         this.context = context;
         this.topic = topic;
         fileBytes = context.maxFileBytes();
@@ -86,7 +86,7 @@ final class TopicCopier {
     /// Writes and uploads at most one file for each partition, and returns whether anything has changed.
     ///
     /// @param isWanted false once the round should end early
-    boolean round(SourceTopic current, BooleanSupplier isWanted) throws IOException {
+    boolean round(ScannedTopic current, BooleanSupplier isWanted) throws IOException {
         topic = current;
         Map<Integer, LeaderLog> logs = context.leadership().logs(current.id(), current.partitions());
         lastLogs = logs;
@@ -118,13 +118,13 @@ final class TopicCopier {
     }
 
     /// The files that a query may read for these ranges.
-    List<CopiesRequest.Entry> find(List<OffsetRange> ranges) {
-        Map<Integer, List<OffsetRange>> wanted = ranges.stream()
+    List<CopiesRequest.Entry> find(List<PartitionRange> ranges) {
+        Map<Integer, List<PartitionRange>> wanted = ranges.stream()
                 .filter(range -> !files.of(range.partition()).isEmpty())
-                .collect(Collectors.groupingBy(OffsetRange::partition));
+                .collect(Collectors.groupingBy(PartitionRange::partition));
         Map<Integer, List<CopyFile>> matching = new TreeMap<>();
         context.leadership().logs(topic.id(), wanted.keySet()).forEach((partition, log) -> {
-            List<OffsetRange> own = wanted.getOrDefault(partition, List.of());
+            List<PartitionRange> own = wanted.getOrDefault(partition, List.of());
             matching.put(
                     partition,
                     matching(log).stream()
@@ -144,7 +144,7 @@ final class TopicCopier {
         return lastLogs;
     }
 
-    CopyStatus status(Map<Integer, LeaderLog> logs, int partitionCount) {
+    ParquetCopyStatus status(Map<Integer, LeaderLog> logs, int partitionCount) {
         long lag = 0;
         long bucketLag = 0;
         long evictedOffsets = 0;
@@ -153,7 +153,7 @@ final class TopicCopier {
             List<CopyFile> matching = matching(log);
             List<CopyFile> current =
                     matching.stream().filter(this::hasCurrentLayout).toList();
-            OffsetRange cached = cachedUpTo(log.partition(), log.stableOffset());
+            PartitionRange cached = cachedUpTo(log.partition(), log.stableOffset());
             long evicted = CopyPlanner.lag(matching, log) - CopyPlanner.lag(matching, log, cached.start());
             evictedOffsets += evicted;
             lag += CopyPlanner.lag(current, log) - evicted;
@@ -168,7 +168,7 @@ final class TopicCopier {
                     .isEmpty();
         }
         List<CopyFile> all = files.all();
-        return new CopyStatus(
+        return new ParquetCopyStatus(
                 topic.name(),
                 isSettled,
                 all.size(),
@@ -199,10 +199,10 @@ final class TopicCopier {
         if (next.isEmpty()) {
             if (!doubtsColumns.get() || nowMs < nextColumnCheckMs) return false;
             nextColumnCheckMs = nowMs + CHECK_INTERVAL * context.settleMs();
-            write(log, new OffsetRange(partition, log.stableOffset(), log.stableOffset()), 0, files.unfinished());
+            write(log, new PartitionRange(partition, log.stableOffset(), log.stableOffset()), 0, files.unfinished());
             return true;
         }
-        OffsetRange range = next.get().range();
+        PartitionRange range = next.get().range();
         WrittenFile written =
                 write(log, range, next.get().mayEndEarly() ? localFileBytes() : Long.MAX_VALUE, files.unfinished());
         CopyFile file = written.describe(range.start(), log.originAt(range.start()));
@@ -241,7 +241,7 @@ final class TopicCopier {
         return true;
     }
 
-    private void upload(TopicObjects bucket, LeaderLog log, OffsetRange range) throws IOException {
+    private void upload(TopicObjects bucket, LeaderLog log, PartitionRange range) throws IOException {
         int partition = log.partition();
         Optional<CopyFile> local = matching(log).stream()
                 .filter(each -> each.start() == range.start() && each.end() == range.end())
@@ -270,7 +270,7 @@ final class TopicCopier {
     }
 
     /// @param maxBytes of the log, or `Long.MAX_VALUE` if the file must have the whole range
-    private WrittenFile write(LeaderLog log, OffsetRange range, long maxBytes, Path path) {
+    private WrittenFile write(LeaderLog log, PartitionRange range, long maxBytes, Path path) {
         int factor = CopyCache.FILE_BYTES_PER_LOG_BYTE;
         boolean isWhole = maxBytes == Long.MAX_VALUE;
         long roomBytes = isWhole
@@ -294,7 +294,7 @@ final class TopicCopier {
     }
 
     /// The size of the files or objects that have the range now.
-    private long replacedBytes(LeaderLog log, OffsetRange range) {
+    private long replacedBytes(LeaderLog log, PartitionRange range) {
         return Stream.concat(Stream.of(files.of(log.partition())), objects.map(bucket -> bucket.known(log)).stream())
                 .mapToLong(some -> CachePlanner.sizeBytes(BucketPlanner.overlapping(some, range.start(), range.end())))
                 .max()
@@ -311,8 +311,8 @@ final class TopicCopier {
         return after.leaderEpoch() == before.leaderEpoch() && after.matches(file);
     }
 
-    private OffsetRange cachedUpTo(int partition, long end) {
-        return new OffsetRange(partition, starts.of(partition), end);
+    private PartitionRange cachedUpTo(int partition, long end) {
+        return new PartitionRange(partition, starts.of(partition), end);
     }
 
     private BucketPlanner.Evicted evicted(LeaderLog log, Predicate<CopyFile> isOutdated) {

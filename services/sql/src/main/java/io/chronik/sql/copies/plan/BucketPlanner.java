@@ -1,6 +1,6 @@
 package io.chronik.sql.copies.plan;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public final class BucketPlanner {
     public record Delete(List<CopyFile> objects) implements Step {}
 
     /// @param range that of a local file, or a part of it for which a file must be written first
-    public record Upload(OffsetRange range) implements Step {}
+    public record Upload(PartitionRange range) implements Step {}
 
     /// An object to write from the log.
     public record Copy(CopyPlanner.Write write) implements Step {}
@@ -43,7 +43,7 @@ public final class BucketPlanner {
         return CopyPlanner.next(
                         overlapping(objects, 0, evicted.end()),
                         log,
-                        new OffsetRange(log.partition(), 0, evicted.end()),
+                        new PartitionRange(log.partition(), 0, evicted.end()),
                         evicted.maxMergedBytes(),
                         evicted.isOutdated().or(object -> !log.matches(object)))
                 .<Step>map(Copy::new)
@@ -70,7 +70,7 @@ public final class BucketPlanner {
             boolean isCovered =
                     CopyPlanner.gaps(inside, log.partition(), start, end).isEmpty();
             if (!isCovered || inside.size() >= CopyPlanner.MIN_MERGED_FILES)
-                return Optional.of(new Upload(new OffsetRange(log.partition(), start, end)));
+                return Optional.of(new Upload(new PartitionRange(log.partition(), start, end)));
         }
         return Optional.empty();
     }

@@ -1,6 +1,6 @@
 package io.chronik.sql.copies.plan;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public final class CopyPlanner {
     /// A file to write. It replaces the files that it overlaps.
     ///
     /// @param mayEndEarly whether the file may cover only the beginning of the range, to limit its size
-    public record Write(OffsetRange range, boolean mayEndEarly) {}
+    public record Write(PartitionRange range, boolean mayEndEarly) {}
 
     private CopyPlanner() {}
 
@@ -23,7 +23,7 @@ public final class CopyPlanner {
     /// @param maxMergedBytes of the log
     /// @param isOutdated whether a file should be written again
     public static Optional<Write> next(
-            List<CopyFile> files, LeaderLog log, OffsetRange due, long maxMergedBytes, Predicate<CopyFile> isOutdated) {
+            List<CopyFile> files, LeaderLog log, PartitionRange due, long maxMergedBytes, Predicate<CopyFile> isOutdated) {
         // Queries skip the deleted records, but they must also leave the disk.
         if (!files.isEmpty()
                 && files.getFirst().start() < log.startOffset()
@@ -58,9 +58,9 @@ public final class CopyPlanner {
     }
 
     /// The parts of [start, end) that no file covers.
-    static List<OffsetRange> gaps(List<CopyFile> files, int partition, long start, long end) {
-        List<OffsetRange> gaps = new ArrayList<>();
-        OffsetRange rest = new OffsetRange(partition, start, end);
+    static List<PartitionRange> gaps(List<CopyFile> files, int partition, long start, long end) {
+        List<PartitionRange> gaps = new ArrayList<>();
+        PartitionRange rest = new PartitionRange(partition, start, end);
         for (CopyFile file : files) {
             if (!rest.before(file.start()).isEmpty()) gaps.add(rest.before(file.start()));
             rest = rest.from(file.end());
@@ -92,6 +92,6 @@ public final class CopyPlanner {
     }
 
     private static Write replacing(LeaderLog log, long start, long end) {
-        return new Write(new OffsetRange(log.partition(), start, end), false);
+        return new Write(new PartitionRange(log.partition(), start, end), false);
     }
 }

@@ -1,6 +1,6 @@
 package io.chronik.sql.copies.query;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.api.history.LogFacts;
 import io.chronik.base.Tags;
 import io.chronik.protocol.extension.Extension;
@@ -17,7 +17,7 @@ public sealed interface CopiesRequest {
     Uuid topicId();
 
     /// Asks for the files in these ranges that are intact and match the leaders' logs.
-    record FindCopies(Uuid topicId, List<OffsetRange> ranges) implements CopiesRequest {}
+    record FindCopies(Uuid topicId, List<PartitionRange> ranges) implements CopiesRequest {}
 
     /// Reports that a file lacks a column, so that the node looks at the topic's columns again.
     record CheckColumns(Uuid topicId) implements CopiesRequest {}

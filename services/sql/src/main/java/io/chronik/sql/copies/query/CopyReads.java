@@ -1,6 +1,6 @@
 package io.chronik.sql.copies.query;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.base.Cap;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.ParquetSql;
@@ -75,7 +75,7 @@ final class CopyReads {
     }
 
     /// Reads `range` from the file, unless that is only a part of it and its counts are therefore unknown.
-    void add(Path path, CopyFile file, FileContents contents, OffsetRange range) {
+    void add(Path path, CopyFile file, FileContents contents, PartitionRange range) {
         boolean isWhole = range.start() == file.start() && range.end() == file.end();
         DecodingCounts counts = contents.counts();
         if (!isWhole) {
@@ -134,7 +134,7 @@ final class CopyReads {
                 pieces.stream().map(Piece::part).toList());
     }
 
-    private static String condition(OffsetRange range) {
+    private static String condition(PartitionRange range) {
         return "(_partition = " + range.partition() + " AND _offset >= " + range.start() + " AND _offset < "
                 + range.end() + ")";
     }

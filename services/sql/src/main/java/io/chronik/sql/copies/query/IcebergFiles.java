@@ -1,6 +1,6 @@
 package io.chronik.sql.copies.query;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.base.Tags;
 import io.chronik.protocol.extension.Extension;
@@ -36,10 +36,10 @@ public record IcebergFiles(
     public static final String DIRECTORY = "iceberg/cache";
 
     /// The child of a query sends it to its node, in the name of the query's principal.
-    public record Request(Uuid topicId, List<OffsetRange> ranges) {}
+    public record Request(Uuid topicId, List<PartitionRange> ranges) {}
 
     /// @param records an estimate if the range has only a part of a file
-    public record CoveredRange(OffsetRange range, long records) {}
+    public record CoveredRange(PartitionRange range, long records) {}
 
     /// @param modifiedNs the file's modification time when its checksum was verified
     /// @param isWhole whether all its rows are in the ranges

@@ -1,6 +1,6 @@
 package io.chronik.sql.copies.query;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.SchemaLookup;
 import io.chronik.schemas.wire.SchemaId;
@@ -44,9 +44,9 @@ record IcebergReads(IcebergUse use, IcebergFiles table) {
 
     /// @param whole the files whose rows are all in the ranges
     TableCopies.Replacement replacement(List<Path> whole, List<Path> others) {
-        List<OffsetRange> ranges =
+        List<PartitionRange> ranges =
                 table.ranges().stream().map(IcebergFiles.CoveredRange::range).toList();
-        long start = ranges.stream().mapToLong(OffsetRange::start).min().orElseThrow();
+        long start = ranges.stream().mapToLong(PartitionRange::start).min().orElseThrow();
         StringJoiner sql = new StringJoiner(" UNION ALL ");
         if (!whole.isEmpty()) sql.add(select(whole));
         // The first condition lets DuckDB skip row groups.
@@ -83,9 +83,9 @@ record IcebergReads(IcebergUse use, IcebergFiles table) {
     }
 
     /// A binary search, because a file can have rows of thousands of ranges.
-    private static String isIn(List<OffsetRange> sorted) {
+    private static String isIn(List<PartitionRange> sorted) {
         int half = sorted.size() / 2;
-        OffsetRange middle = sorted.get(half);
+        PartitionRange middle = sorted.get(half);
         String isFromStart = "_partition = " + middle.partition() + " AND _offset >= " + middle.start();
         if (half == 0) return isFromStart + " AND _offset < " + middle.end();
         return "CASE WHEN _partition > " + middle.partition() + " OR " + isFromStart + " THEN "

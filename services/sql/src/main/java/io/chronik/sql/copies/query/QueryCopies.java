@@ -1,7 +1,7 @@
 package io.chronik.sql.copies.query;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.storage.StorageStatus.Use;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.history.LogFacts;
@@ -91,11 +91,11 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
     }
 
     @Override
-    public List<Replacement> replace(SourceTopic topic, List<OffsetRange> ranges, Use use) {
+    public List<Replacement> replace(ScannedTopic topic, List<PartitionRange> ranges, Use use) {
         Path copies = TopicFiles.directory(sqlDirectory, topic.id());
         if (ranges.isEmpty() || !Files.isDirectory(copies)) return List.of();
-        Map<Integer, List<OffsetRange>> byPartition =
-                ranges.stream().collect(Collectors.groupingBy(OffsetRange::partition));
+        Map<Integer, List<PartitionRange>> byPartition =
+                ranges.stream().collect(Collectors.groupingBy(PartitionRange::partition));
         CopyReads reads = new CopyReads(use);
         boolean lacksColumns = false;
         for (CopiesRequest.Entry entry : ask(new CopiesRequest.FindCopies(topic.id(), ranges))) {
@@ -105,8 +105,8 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
             boolean isUsable = reads.isUsable(found.get().contents());
             lacksColumns |= !isUsable || !reads.hasColumns(found.get().contents());
             if (!isUsable) continue;
-            for (OffsetRange range : byPartition.getOrDefault(entry.partition(), List.of())) {
-                OffsetRange part = range.from(file.start()).before(file.end());
+            for (PartitionRange range : byPartition.getOrDefault(entry.partition(), List.of())) {
+                PartitionRange part = range.from(file.start()).before(file.end());
                 if (!part.isEmpty())
                     reads.add(found.get().link(), file, found.get().contents(), part);
             }
@@ -118,7 +118,7 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
     }
 
     @Override
-    public List<Replacement> replaceFromIceberg(SourceTopic topic, List<OffsetRange> ranges, IcebergUse use) {
+    public List<Replacement> replaceFromIceberg(ScannedTopic topic, List<PartitionRange> ranges, IcebergUse use) {
         if (ranges.isEmpty() || !IcebergReads.isPossible(use)) return List.of();
         IcebergFiles table = ask(iceberg, new IcebergFiles.Request(topic.id(), ranges), IcebergFiles.NONE);
         IcebergReads reads = new IcebergReads(use, table);
@@ -139,7 +139,7 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
     }
 
     @Override
-    public List<LogFacts> logs(SourceTopic topic, List<Integer> partitions) {
+    public List<LogFacts> logs(ScannedTopic topic, List<Integer> partitions) {
         try {
             return node.apply(new CopiesRequest.DescribeLogs(topic.id(), partitions))
                     .logs()
@@ -190,7 +190,7 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
         }
     }
 
-    private synchronized boolean isFirstReport(SourceTopic topic) {
+    private synchronized boolean isFirstReport(ScannedTopic topic) {
         return reported.add(topic.id());
     }
 

@@ -1,7 +1,7 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.schemas.DataType;
 import io.chronik.sql.table.columns.NestedConverter;
 import io.chronik.sql.table.columns.ScalarConverter;
@@ -34,7 +34,7 @@ public final class ColumnWriter {
     private boolean isBeyondDouble;
     private @Nullable ChronikVector vector;
 
-    /// @param memberIndex of a field in [RecordJson#members]
+    /// @param memberIndex of a field in [TypedValues#members]
     ColumnWriter(ScanColumn column, int memberIndex) {
         this(column, memberIndex, new NestedConverter());
     }
@@ -78,7 +78,7 @@ public final class ColumnWriter {
     }
 
     /// Returns false if the value does not fit.
-    boolean setMember(int row, RecordCursor record, MemberPositions members, byte[] in) {
+    boolean setMember(int row, CommittedRecords record, MemberPositions members, byte[] in) {
         return copyMember(row, members, in) || convertMember(row, record, members, in);
     }
 
@@ -93,7 +93,7 @@ public final class ColumnWriter {
     }
 
     /// Returns false if the value does not fit.
-    public boolean convertMember(int row, RecordCursor record, MemberPositions members, byte[] in) {
+    public boolean convertMember(int row, CommittedRecords record, MemberPositions members, byte[] in) {
         return set(row, record, in, members.start(memberIndex), members.end(memberIndex));
     }
 
@@ -108,7 +108,7 @@ public final class ColumnWriter {
     }
 
     /// Returns false if the value does not fit.
-    public boolean set(int row, RecordCursor record, byte[] in, int start, int end) {
+    public boolean set(int row, CommittedRecords record, byte[] in, int start, int end) {
         if (in[start] == 'n') {
             setNull(row);
             return true;
@@ -146,11 +146,11 @@ public final class ColumnWriter {
         setText(row, text);
     }
 
-    private void addMismatches(RecordCursor record, int count) {
+    private void addMismatches(CommittedRecords record, int count) {
         mismatches.add(new Problem(record.partition(), record.offset(), count, mismatchReason));
     }
 
-    public void finish(int rows, OffsetRange done, ScanCounters counters) {
+    public void finish(int rows, PartitionRange done, ScanCounters counters) {
         if (vector != null) vector.finish();
         vector = null;
         if (!mismatches.isEmpty()) counters.mismatches(column.name()).add(done, mismatches);

@@ -1,6 +1,6 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.api.history.Fate;
 import io.chronik.api.history.LeaderState;
 import io.chronik.api.history.LogFacts;
@@ -51,9 +51,9 @@ final class EarlierFindings {
         this.logs = logs.stream().collect(Collectors.toMap(log -> log.leader().partition(), log -> log));
     }
 
-    List<Finding> within(List<OffsetRange> ranges) {
-        Map<Integer, List<OffsetRange>> byPartition =
-                ranges.stream().collect(Collectors.groupingBy(OffsetRange::partition));
+    List<Finding> within(List<PartitionRange> ranges) {
+        Map<Integer, List<PartitionRange>> byPartition =
+                ranges.stream().collect(Collectors.groupingBy(PartitionRange::partition));
         return all().stream()
                 .filter(this::isTrue)
                 .map(Kept::finding)

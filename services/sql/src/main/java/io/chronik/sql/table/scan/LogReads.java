@@ -1,8 +1,8 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
 import java.util.HashSet;
@@ -47,21 +47,21 @@ public final class LogReads {
         }
     }
 
-    RecordCursor read(SourceTopic topic, OffsetRange range, long maxBytes) {
-        RecordCursor cursor = call(_ -> source.read(topic, range, (int) Math.max(1, maxBytes)));
+    CommittedRecords read(ScannedTopic topic, PartitionRange range, long maxBytes) {
+        CommittedRecords cursor = call(_ -> source.read(topic, range, (int) Math.max(1, maxBytes)));
         bytes.addAndGet(cursor.sizeBytes());
         return cursor;
     }
 
     /// Reads on another thread.
-    public Future<RecordCursor> readAhead(SourceTopic topic, OffsetRange range, long maxBytes) {
-        FutureTask<RecordCursor> response = new FutureTask<>(() -> read(topic, range, maxBytes));
+    public Future<CommittedRecords> readAhead(ScannedTopic topic, PartitionRange range, long maxBytes) {
+        FutureTask<CommittedRecords> response = new FutureTask<>(() -> read(topic, range, maxBytes));
         FETCHERS.execute(response);
         return response;
     }
 
     /// Fails as [#read] would.
-    public RecordCursor await(Future<RecordCursor> response) {
+    public CommittedRecords await(Future<CommittedRecords> response) {
         try {
             return response.get();
         } catch (InterruptedException e) {

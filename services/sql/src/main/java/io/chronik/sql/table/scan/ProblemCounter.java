@@ -1,6 +1,6 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class ProblemCounter {
             Comparator.comparingInt(Problem::partition).thenComparingLong(Problem::offset);
 
     /// @param range has no uncounted problems other than these
-    synchronized void add(OffsetRange range, List<Problem> problems) {
+    synchronized void add(PartitionRange range, List<Problem> problems) {
         NavigableMap<Long, Long> ranges = rangesOf(range.partition());
         for (Problem problem : problems) {
             Map.Entry<Long, Long> before = ranges.floorEntry(problem.offset());
@@ -36,7 +36,7 @@ public final class ProblemCounter {
     }
 
     /// Adds the count of a copy, and returns false if that range has been counted before.
-    public synchronized boolean addTotal(OffsetRange range, long total) {
+    public synchronized boolean addTotal(PartitionRange range, long total) {
         NavigableMap<Long, Long> ranges = rangesOf(range.partition());
         Map.Entry<Long, Long> before = ranges.lowerEntry(range.end());
         if (total == 0 || (before != null && before.getValue() > range.start())) return false;
@@ -58,7 +58,7 @@ public final class ProblemCounter {
         return counted.computeIfAbsent(partition, _ -> new TreeMap<>());
     }
 
-    private static void cover(NavigableMap<Long, Long> ranges, OffsetRange range) {
+    private static void cover(NavigableMap<Long, Long> ranges, PartitionRange range) {
         long start = range.start();
         long end = range.end();
         for (var last = ranges.floorEntry(end);

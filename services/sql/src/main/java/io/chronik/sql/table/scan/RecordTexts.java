@@ -1,6 +1,6 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.scan.RecordKeys;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.schemas.InvalidPayloadException;
@@ -22,7 +22,7 @@ public final class RecordTexts {
     private RecordTexts() {}
 
     /// The key, as [RecordKeys] defines it.
-    public static byte @Nullable [] key(RecordCursor record, TopicSchemas schemas) {
+    public static byte @Nullable [] key(CommittedRecords record, TopicSchemas schemas) {
         if (record.keyLength() < 0) return null;
         byte[] in = record.array();
         int start = record.keyStart();
@@ -37,14 +37,14 @@ public final class RecordTexts {
     }
 
     /// Call it for a value that is not JSON.
-    public static byte @Nullable [] value(RecordCursor record) {
+    public static byte @Nullable [] value(CommittedRecords record) {
         if (record.valueLength() < 0) return null;
         return BinaryText.of(record.array(), record.valueStart(), record.valueStart() + record.valueLength());
     }
 
     /// A JSON object. A repeated name has its last value, and the earlier values are under `name#1`, `name#2` and so
     /// on, from the oldest.
-    public static byte[] headers(RecordCursor record) {
+    public static byte[] headers(CommittedRecords record) {
         if (!record.hasHeaders()) return NO_HEADERS;
         List<Header> headers = record.headers();
         Map<String, Integer> lastIndexes = new HashMap<>();

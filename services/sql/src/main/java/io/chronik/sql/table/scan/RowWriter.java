@@ -1,7 +1,7 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.json.MemberPositions;
@@ -26,7 +26,7 @@ final class RowWriter {
     private final boolean wantsWholeValue;
     private final int projectedCount;
     private final ColumnWriter[] columns;
-    private final RecordJson json;
+    private final TypedValues json;
     private final List<Problem> undecodable = new ArrayList<>();
     private final List<Problem> unreadable = new ArrayList<>();
     private ValueSchema schema = ValueSchema.NONE;
@@ -49,7 +49,7 @@ final class RowWriter {
                 .toList();
         readsTypedColumns = checked.stream().anyMatch(ScanColumn::isTyped);
         List<String> fields = ScanColumn.fieldNames(checked);
-        json = new RecordJson(
+        json = new TypedValues(
                 topic.schemas,
                 new MemberPositions(fields, ScanColumn.fieldNames(layout.table().all()), layout::isNew));
         columns = checked.stream()
@@ -74,7 +74,7 @@ final class RowWriter {
     }
 
     /// Checks every value, so that the count of undecodable records does not depend on the columns of the query.
-    void add(RecordCursor record) {
+    void add(CommittedRecords record) {
         boolean isTombstone = record.valueLength() < 0;
         boolean isJson = !isTombstone && json.read(record);
         boolean isObject = isJson && json.array()[json.start()] == '{';
@@ -120,7 +120,7 @@ final class RowWriter {
         return schemaFits && (isObject ? !json.members().hasNew() : !wantsWholeValue);
     }
 
-    private void checkOther(RecordCursor record, boolean isJson) {
+    private void checkOther(CommittedRecords record, boolean isJson) {
         if (isJson && (!hasFields || json.isDelete())) return;
         String reason = isJson ? "it is JSON, but not an object" : json.problem();
         Problem problem = new Problem(record.partition(), record.offset(), 1, reason);
@@ -129,7 +129,7 @@ final class RowWriter {
     }
 
     /// @param done ends with these rows; its earlier records have been counted
-    int finish(OffsetRange done) {
+    int finish(PartitionRange done) {
         if (!undecodable.isEmpty()) counters.undecodable.add(done, undecodable);
         if (!unreadable.isEmpty()) counters.unreadable.add(done, unreadable);
         undecodable.clear();

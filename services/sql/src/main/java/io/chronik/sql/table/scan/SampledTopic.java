@@ -1,7 +1,7 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.SchemaLookup;
 import io.chronik.api.history.LogFacts;
@@ -28,15 +28,15 @@ public final class SampledTopic {
     private static final Cap MAX_PIECES_PER_RANGE = Cap.of("sql.range.pieces", 1_024, 1);
 
     final LogReads reads;
-    final SourceTopic topic;
+    final ScannedTopic topic;
     final TopicSchemas schemas;
-    private final List<OffsetRange> ranges;
+    private final List<PartitionRange> ranges;
     private final Predicate<String> isRequired;
     private final EarlierFindings earlier;
     private final TopicShape shape;
     private final TopicSampler sampler;
     private final double bytesPerOffset;
-    private final List<OffsetRange> surveyed = new ArrayList<>();
+    private final List<PartitionRange> surveyed = new ArrayList<>();
     private final Set<Finding> added = new HashSet<>();
     private int revision;
 
@@ -46,8 +46,8 @@ public final class SampledTopic {
     /// @param logs asks the leaders of partitions. Without their facts, the query shares no findings with others.
     public SampledTopic(
             LogReads reads,
-            SourceTopic topic,
-            List<OffsetRange> ranges,
+            ScannedTopic topic,
+            List<PartitionRange> ranges,
             Predicate<String> isRequired,
             Function<List<Integer>, List<LogFacts>> logs) {
         this.reads = reads;
@@ -64,10 +64,10 @@ public final class SampledTopic {
                 topic.id(),
                 sampler.hasReadAll()
                         ? List.of()
-                        : logs.apply(ranges.stream().map(OffsetRange::partition).toList()));
+                        : logs.apply(ranges.stream().map(PartitionRange::partition).toList()));
     }
 
-    public List<OffsetRange> ranges() {
+    public List<PartitionRange> ranges() {
         return ranges;
     }
 
@@ -129,12 +129,12 @@ public final class SampledTopic {
     }
 
     /// Pieces for several threads.
-    List<OffsetRange> split(OffsetRange range) {
+    List<PartitionRange> split(PartitionRange range) {
         long pieceOffsets = 1 + (long) (PIECE_BYTES / Math.max(1, bytesPerOffset));
         long offsets = range.end() - range.start();
         long size = Math.ceilDiv(offsets, MAX_PIECES_PER_RANGE.limit(Math.max(1, Math.ceilDiv(offsets, pieceOffsets))));
-        List<OffsetRange> pieces = new ArrayList<>();
-        for (OffsetRange rest = range; !rest.isEmpty(); rest = rest.from(rest.start() + size))
+        List<PartitionRange> pieces = new ArrayList<>();
+        for (PartitionRange rest = range; !rest.isEmpty(); rest = rest.from(rest.start() + size))
             pieces.add(rest.before(rest.start() + size));
         return pieces;
     }
@@ -152,7 +152,7 @@ public final class SampledTopic {
     }
 
     /// Adds what earlier queries have found within these ranges.
-    public void recall(List<OffsetRange> within) {
+    public void recall(List<PartitionRange> within) {
         for (Finding finding : earlier.within(within)) {
             if (finding.shape().schemas().stream().allMatch(schemas::isCurrent)) add(finding);
         }
@@ -167,17 +167,17 @@ public final class SampledTopic {
 
     /// Adds every record of the ranges, or of their two ends if they have more than about `maxBytes`. Returns whether
     /// that was all of them. Blocks.
-    public boolean survey(List<OffsetRange> wanted, long maxBytes, int threads) {
-        double share = (double) maxBytes / Math.max(1, bytesPerOffset * (double) OffsetRange.count(wanted));
-        List<OffsetRange> parts = share >= 1
+    public boolean survey(List<PartitionRange> wanted, long maxBytes, int threads) {
+        double share = (double) maxBytes / Math.max(1, bytesPerOffset * (double) PartitionRange.count(wanted));
+        List<PartitionRange> parts = share >= 1
                 ? wanted
                 : wanted.stream().flatMap(range -> ends(range, share)).toList();
-        if (!OffsetRange.without(parts, surveyed).isEmpty()) recall(parts);
-        learn(new TopicSurvey(this, isRequired).read(OffsetRange.without(parts, surveyed), threads));
+        if (!PartitionRange.without(parts, surveyed).isEmpty()) recall(parts);
+        learn(new TopicSurvey(this, isRequired).read(PartitionRange.without(parts, surveyed), threads));
         return share >= 1;
     }
 
-    private static Stream<OffsetRange> ends(OffsetRange range, double share) {
+    private static Stream<PartitionRange> ends(PartitionRange range, double share) {
         long offsets = (long) (share / 2 * (double) (range.end() - range.start()));
         return Stream.of(range.before(range.start() + offsets), range.from(range.end() - offsets));
     }

@@ -1,6 +1,6 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.columns.ScanColumn;
@@ -31,18 +31,18 @@ public final class ScanFunction implements DuckDBTableFunction<ScanFunction.Scan
     /// @param isSplit whether several threads may read one range
     public record Scan(
             SampledTopic topic,
-            List<OffsetRange> ranges,
+            List<PartitionRange> ranges,
             List<ScanColumn> columns,
             ScanLayout layout,
             boolean isSplit,
             ScanCounters counters) {
         long offsets() {
-            return OffsetRange.count(ranges);
+            return PartitionRange.count(ranges);
         }
     }
 
     /// One execution of a scan. Its threads take the pieces in order.
-    public record Run(Queue<OffsetRange> pieces) {}
+    public record Run(Queue<PartitionRange> pieces) {}
 
     private final LogReads reads;
     private final List<Scan> scans = new CopyOnWriteArrayList<>();
@@ -98,7 +98,7 @@ public final class ScanFunction implements DuckDBTableFunction<ScanFunction.Scan
     @Override
     public Run init(DuckDBTableFunctionInitInfo info) {
         Scan scan = info.getBindData();
-        Queue<OffsetRange> pieces = new ConcurrentLinkedQueue<>();
+        Queue<PartitionRange> pieces = new ConcurrentLinkedQueue<>();
         scan.ranges()
                 .forEach(range -> pieces.addAll(scan.isSplit() ? scan.topic().split(range) : List.of(range)));
         info.setMaxThreads(Math.max(1, pieces.size()));

@@ -1,7 +1,7 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.columns.ValueSchema;
@@ -89,7 +89,7 @@ public final class ScanLayout {
         });
     }
 
-    void onMisfit(RecordCursor record, RecordJson json) {
+    void onMisfit(CommittedRecords record, TypedValues json) {
         Misfits own = misfits.computeIfAbsent(record.partition(), _ -> new Misfits(new TopicShape(isRequired)));
         synchronized (own) {
             json.addTo(own.shape);
@@ -104,7 +104,7 @@ public final class ScanLayout {
         misfits.forEach((partition, own) -> {
             synchronized (own) {
                 if (own.start >= own.end) return;
-                findings.add(new Finding(new OffsetRange(partition, own.start, own.end), false, own.shape));
+                findings.add(new Finding(new PartitionRange(partition, own.start, own.end), false, own.shape));
                 own.shape = new TopicShape(isRequired);
                 own.start = Long.MAX_VALUE;
             }

@@ -1,7 +1,7 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.base.Cap;
 import io.chronik.sql.table.columns.ScanColumn;
 import java.util.List;
@@ -25,15 +25,15 @@ final class ScanWorker implements DuckDBTableFunctionState {
     private final boolean mayReadAhead;
     private long fetchBytes = FIRST_FETCH_BYTES;
     private double bytesPerOffset;
-    private OffsetRange piece = new OffsetRange(0, 0, 0);
+    private PartitionRange piece = new PartitionRange(0, 0, 0);
 
     /// The offsets of the piece before this one have been returned.
     private long position;
 
-    private @Nullable RecordCursor cursor;
+    private @Nullable CommittedRecords cursor;
 
     /// The response that follows `cursor` in the piece.
-    private @Nullable Future<RecordCursor> ahead;
+    private @Nullable Future<CommittedRecords> ahead;
 
     ScanWorker(ScanFunction.Scan scan, List<ScanColumn> projected) {
         topic = scan.topic();
@@ -44,7 +44,7 @@ final class ScanWorker implements DuckDBTableFunctionState {
     }
 
     /// Returns the number of rows, which is 0 only when no piece is left.
-    int fill(Queue<OffsetRange> pieces, DuckDBDataChunkWriter chunk) {
+    int fill(Queue<PartitionRange> pieces, DuckDBDataChunkWriter chunk) {
         int capacity = (int) chunk.capacity();
         rows.begin(chunk);
         while (rows.count() == 0) {
@@ -62,7 +62,7 @@ final class ScanWorker implements DuckDBTableFunctionState {
     }
 
     /// Returns false at the end of the response.
-    private boolean copy(RecordCursor records, int capacity) {
+    private boolean copy(CommittedRecords records, int capacity) {
         while (records.next()) {
             rows.add(records);
             if (rows.count() == capacity || MAX_CHUNK_TEXT_BYTES.isReachedBy(rows.textBytes())) {
@@ -73,15 +73,15 @@ final class ScanWorker implements DuckDBTableFunctionState {
         return false;
     }
 
-    private @Nullable RecordCursor fetch(Queue<OffsetRange> pieces) {
+    private @Nullable CommittedRecords fetch(Queue<PartitionRange> pieces) {
         if (position >= piece.end()) {
-            OffsetRange next = pieces.poll();
+            PartitionRange next = pieces.poll();
             if (next == null) return null;
             piece = next;
             position = next.start();
         }
-        OffsetRange rest = piece.from(position);
-        RecordCursor records =
+        PartitionRange rest = piece.from(position);
+        CommittedRecords records =
                 ahead == null ? topic.reads.read(topic.topic, rest, bytesFor(rest)) : topic.reads.await(ahead);
         bytesPerOffset = (double) records.sizeBytes() / Math.max(1, records.fetchedOffsets());
         // A scan that has come this far is likely to go on. Two batches beyond the limit may not fit into the heap.
@@ -94,7 +94,7 @@ final class ScanWorker implements DuckDBTableFunctionState {
     }
 
     /// A broker returns whatever follows the range too, up to the limit.
-    private long bytesFor(OffsetRange range) {
+    private long bytesFor(PartitionRange range) {
         return Math.min(fetchBytes, (long) ((double) (range.end() - range.start()) * bytesPerOffset * 1.02));
     }
 

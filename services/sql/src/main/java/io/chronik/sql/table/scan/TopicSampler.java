@@ -1,8 +1,8 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.wire.SchemaId;
@@ -26,26 +26,26 @@ final class TopicSampler {
     private static final int NEWEST_OFFSETS = 8;
 
     private final LogReads reads;
-    private final SourceTopic topic;
+    private final ScannedTopic topic;
     private final TopicSchemas schemas;
     private final TopicShape shape;
-    private final RecordJson json;
+    private final TypedValues json;
     private long bytesRead;
     private long offsetsRead;
     private boolean hasReadAll;
 
-    TopicSampler(LogReads reads, SourceTopic topic, TopicSchemas schemas, TopicShape shape) {
+    TopicSampler(LogReads reads, ScannedTopic topic, TopicSchemas schemas, TopicShape shape) {
         this.reads = reads;
         this.topic = topic;
         this.schemas = schemas;
         this.shape = shape;
-        json = new RecordJson(schemas, new MemberPositions(List.of()));
+        json = new TypedValues(schemas, new MemberPositions(List.of()));
     }
 
-    void sample(List<OffsetRange> all) {
-        List<OffsetRange> ranges =
+    void sample(List<PartitionRange> all) {
+        List<PartitionRange> ranges =
                 all.stream().filter(range -> !range.isEmpty()).toList();
-        long offsets = OffsetRange.count(ranges);
+        long offsets = PartitionRange.count(ranges);
         if (offsets <= SMALL_TOPIC_OFFSETS) readAll(ranges);
         else probe(ranges, offsets);
         if (offsets == 0) declareLatestSchema();
@@ -59,29 +59,29 @@ final class TopicSampler {
         return hasReadAll;
     }
 
-    private void readAll(List<OffsetRange> ranges) {
-        List<OffsetRange> unread = new ArrayList<>();
-        for (OffsetRange whole : ranges) {
-            OffsetRange rest = whole;
+    private void readAll(List<PartitionRange> ranges) {
+        List<PartitionRange> unread = new ArrayList<>();
+        for (PartitionRange whole : ranges) {
+            PartitionRange rest = whole;
             long share = MAX_BYTES / ranges.size();
             for (long limit = bytesRead + share; !rest.isEmpty() && bytesRead < limit && bytesRead < 4 * MAX_BYTES; )
                 rest = readOnce(rest, limit - bytesRead);
             if (!rest.isEmpty()) unread.add(rest);
         }
         hasReadAll = unread.isEmpty();
-        for (OffsetRange rest : unread) {
+        for (PartitionRange rest : unread) {
             if (bytesRead < 4 * MAX_BYTES) readNewest(rest);
         }
     }
 
     /// Alternates between the newest records of a partition and older ones, which are spread by halving.
-    private void probe(List<OffsetRange> ranges, long topicOffsets) {
+    private void probe(List<PartitionRange> ranges, long topicOffsets) {
         for (int round = 0; 2 * round < MAX_PROBES; round++) {
             if (round < ranges.size()) readNewest(ranges.get(round));
             if (bytesRead >= budgetBytes(topicOffsets) && round > 0) return;
-            OffsetRange range = ranges.get(ranges.size() - 1 - round % ranges.size());
+            PartitionRange range = ranges.get(ranges.size() - 1 - round % ranges.size());
             double position = Integer.toUnsignedLong(Integer.reverse(round)) / 0x1p32;
-            OffsetRange older = range.before(range.end() - NEWEST_OFFSETS)
+            PartitionRange older = range.before(range.end() - NEWEST_OFFSETS)
                     .from(range.start() + (long) (position * (double) (range.end() - range.start())));
             if (!older.isEmpty()) readOnce(older, PROBE_BYTES);
             if (bytesRead >= budgetBytes(topicOffsets)) return;
@@ -92,8 +92,8 @@ final class TopicSampler {
         return Math.clamp((long) (bytesPerOffset() * (double) topicOffsets * SHARE_OF_TOPIC), MIN_BYTES, MAX_BYTES);
     }
 
-    private void readNewest(OffsetRange range) {
-        OffsetRange rest = range.from(range.end() - NEWEST_OFFSETS);
+    private void readNewest(PartitionRange range) {
+        PartitionRange rest = range.from(range.end() - NEWEST_OFFSETS);
         while (!rest.isEmpty()) {
             long before = bytesRead;
             rest = readOnce(rest, PROBE_BYTES);
@@ -102,20 +102,20 @@ final class TopicSampler {
     }
 
     /// Returns the rest of the range.
-    private OffsetRange readOnce(OffsetRange range, long maxBytes) {
-        RecordCursor cursor = read(range, maxBytes);
+    private PartitionRange readOnce(PartitionRange range, long maxBytes) {
+        CommittedRecords cursor = read(range, maxBytes);
         offsetsRead += cursor.fetchedOffsets();
         while (cursor.next()) add(cursor);
         return range.from(cursor.nextOffset());
     }
 
-    private RecordCursor read(OffsetRange range, long maxBytes) {
-        RecordCursor cursor = reads.read(topic, range, maxBytes);
+    private CommittedRecords read(PartitionRange range, long maxBytes) {
+        CommittedRecords cursor = reads.read(topic, range, maxBytes);
         bytesRead += cursor.sizeBytes();
         return cursor;
     }
 
-    private void add(RecordCursor cursor) {
+    private void add(CommittedRecords cursor) {
         if (cursor.valueLength() >= 0 && json.readWithSchema(cursor))
             shape.addInOrder(json.schema(), json.array(), json.start(), json.end());
     }

@@ -1,6 +1,6 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.BoundSubjects;
 import io.chronik.admin.schema.ImpossibleIds;
@@ -110,7 +110,7 @@ public final class TopicSchemas {
 
     /// Null if the bytes do not name a schema.
     @Nullable
-    Payload find(RecordPart part, RecordCursor record) throws InvalidPayloadException {
+    Payload find(RecordPart part, CommittedRecords record) throws InvalidPayloadException {
         ByteBuffer data = Objects.requireNonNull(part == RecordPart.KEY ? record.key() : record.value());
         ByteBuffer header = idHeader(part, record);
         if (header == null && WireFormat.prefixId(data) <= 0) return null;
@@ -120,7 +120,7 @@ public final class TopicSchemas {
         return new Payload(envelope.id(), schema, envelope.body(schema.type()));
     }
 
-    private static @Nullable ByteBuffer idHeader(RecordPart part, RecordCursor record) {
+    private static @Nullable ByteBuffer idHeader(RecordPart part, CommittedRecords record) {
         ByteBuffer header = null;
         for (var candidate : record.headers()) {
             if (candidate.key().equals(part.header()) && candidate.value() != null)
@@ -130,7 +130,7 @@ public final class TopicSchemas {
     }
 
     /// @param record with a key
-    public static KeyForm keyFormOf(RecordCursor record) {
+    public static KeyForm keyFormOf(CommittedRecords record) {
         if (!record.hasHeaders() && (record.keyLength() == 0 || record.array()[record.keyStart()] != 0))
             return KeyForm.PLAIN;
         ByteBuffer key = Objects.requireNonNull(record.key());

@@ -1,7 +1,7 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.json.MemberPositions;
@@ -18,8 +18,8 @@ record TopicSurvey(SampledTopic topic, Predicate<String> isRequired) {
     private static final long FETCH_BYTES = 1 << 20;
 
     /// Blocks.
-    List<Finding> read(List<OffsetRange> ranges, int threads) {
-        Queue<OffsetRange> pieces = new ConcurrentLinkedQueue<>();
+    List<Finding> read(List<PartitionRange> ranges, int threads) {
+        Queue<PartitionRange> pieces = new ConcurrentLinkedQueue<>();
         ranges.forEach(range -> pieces.addAll(topic.split(range)));
         Queue<Finding> findings = new ConcurrentLinkedQueue<>();
         List<CompletableFuture<Void>> readers = IntStream.range(0, Math.min(threads, pieces.size()))
@@ -36,21 +36,21 @@ record TopicSurvey(SampledTopic topic, Predicate<String> isRequired) {
         return List.copyOf(findings);
     }
 
-    private void readAll(Queue<OffsetRange> pieces, Queue<Finding> findings) {
-        RecordJson json = new RecordJson(topic.schemas, new MemberPositions(List.of()));
+    private void readAll(Queue<PartitionRange> pieces, Queue<Finding> findings) {
+        TypedValues json = new TypedValues(topic.schemas, new MemberPositions(List.of()));
         try {
-            for (OffsetRange piece = pieces.poll(); piece != null; piece = pieces.poll())
+            for (PartitionRange piece = pieces.poll(); piece != null; piece = pieces.poll())
                 findings.add(new Finding(piece, true, read(piece, json)));
         } finally {
             pieces.clear();
         }
     }
 
-    private TopicShape read(OffsetRange piece, RecordJson json) {
+    private TopicShape read(PartitionRange piece, TypedValues json) {
         TopicShape shape = new TopicShape(isRequired);
-        for (OffsetRange rest = piece; !rest.isEmpty(); ) {
+        for (PartitionRange rest = piece; !rest.isEmpty(); ) {
             long neededBytes = (long) ((double) (rest.end() - rest.start()) * topic.bytesPerOffset() * 1.1);
-            RecordCursor cursor = topic.reads.read(topic.topic, rest, Math.min(FETCH_BYTES, neededBytes));
+            CommittedRecords cursor = topic.reads.read(topic.topic, rest, Math.min(FETCH_BYTES, neededBytes));
             while (cursor.next()) {
                 if (cursor.valueLength() >= 0 && json.readWithSchema(cursor)) json.addTo(shape);
             }

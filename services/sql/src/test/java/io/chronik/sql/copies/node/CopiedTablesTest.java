@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.chronik.admin.scan.MemoryTopics;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.schema.SchemaLookups;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.host.files.FileHarm;
@@ -74,7 +74,7 @@ class CopiedTablesTest {
     Path directory;
 
     private final MemoryTopics topics = new MemoryTopics();
-    private final SourceTopic topic = topics.create("orders", 2);
+    private final ScannedTopic topic = topics.create("orders", 2);
     private final MemoryStore store = new MemoryStore();
     private TopicCopier copier;
     private long nowMs;
@@ -86,13 +86,13 @@ class CopiedTablesTest {
 
     @BeforeEach
     void startCopier() throws IOException {
-        Leadership leadership = new Leadership() {
+        TopicLeadership leadership = new TopicLeadership() {
             @Override
             public Map<Integer, LeaderLog> logs(Uuid topicId, Collection<Integer> partitions) {
                 var epochs = List.of(new EpochStart(0, 0));
                 return topics.ranges(topic, partitions).stream()
                         .collect(Collectors.toMap(
-                                OffsetRange::partition,
+                                PartitionRange::partition,
                                 all -> LeaderLogs.of(
                                         all.partition(), all.start(), all.end(), all.end(), all.end(), -1, epochs)));
             }
@@ -125,7 +125,7 @@ class CopiedTablesTest {
         topics.append("orders", 0, 1, "k", "{\"n\":1}");
 
         var written = new ParquetWriter(topics, Long.MAX_VALUE)
-                .write(topic, new OffsetRange(0, 0, 0), 0, directory.resolve("columns.parquet"));
+                .write(topic, new PartitionRange(0, 0, 0), 0, directory.resolve("columns.parquet"));
 
         assertThat(written.logBytes()).isZero();
     }
@@ -137,7 +137,7 @@ class CopiedTablesTest {
         Path file = directory.resolve("large.parquet");
 
         // When
-        var _ = new ParquetWriter(topics, Long.MAX_VALUE).write(topic, new OffsetRange(0, 0, 48), Long.MAX_VALUE, file);
+        var _ = new ParquetWriter(topics, Long.MAX_VALUE).write(topic, new PartitionRange(0, 0, 48), Long.MAX_VALUE, file);
 
         // Then
         try (var connection = DriverManager.getConnection("jdbc:duckdb:");
@@ -163,7 +163,7 @@ class CopiedTablesTest {
                             i % 9 == 0 ? null : "k" + random.nextInt(20),
                             value(random, step));
                 if (step != 2) catchUp();
-                OffsetRange first = topics.ranges(topic, List.of(0)).getFirst();
+                PartitionRange first = topics.ranges(topic, List.of(0)).getFirst();
                 topics.deleteBefore("orders", 0, first.start() + random.nextInt(8));
                 long from = random.nextLong(first.end());
                 var part = new ScanBounds(_ -> true, new ScanBounds.Interval(from, from + 25), ScanBounds.Interval.ALL);

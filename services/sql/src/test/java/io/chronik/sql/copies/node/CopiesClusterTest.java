@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.scan.ClusterSource;
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.RecordCursor;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.client.Impersonation;
 import io.chronik.protocol.extension.ExtensionClient;
@@ -241,7 +241,7 @@ class CopiesClusterTest {
         Map<String, Object> properties = cluster.context(1).cluster().client().clientProperties(eve);
         Uuid id = cluster.context(1).image().topic(topic).orElseThrow().id();
         try (var client = new ExtensionClient(properties)) {
-            var request = new CopiesRequest.FindCopies(id, List.of(new OffsetRange(0, 0, 100)));
+            var request = new CopiesRequest.FindCopies(id, List.of(new PartitionRange(0, 0, 100)));
             assertThatThrownBy(() -> client.send(CopiesRequest.EXTENSION, request))
                     .hasCauseInstanceOf(TopicAuthorizationException.class);
         }
@@ -308,10 +308,10 @@ class CopiesClusterTest {
     private List<String> consumed(String name) {
         List<String> rows = new ArrayList<>();
         try (TopicSource source = new ClusterSource(cluster.properties())) {
-            SourceTopic topic = source.find(name).orElseThrow();
-            for (OffsetRange range : source.ranges(topic, topic.partitions())) {
-                for (OffsetRange rest = range; !rest.isEmpty(); ) {
-                    RecordCursor cursor = source.read(topic, rest, 1 << 20);
+            ScannedTopic topic = source.find(name).orElseThrow();
+            for (PartitionRange range : source.ranges(topic, topic.partitions())) {
+                for (PartitionRange rest = range; !rest.isEmpty(); ) {
+                    CommittedRecords cursor = source.read(topic, rest, 1 << 20);
                     while (cursor.next())
                         rows.add(range.partition() + " " + cursor.offset() + " " + UTF_8.decode(cursor.key()) + " "
                                 + UTF_8.decode(cursor.value()));

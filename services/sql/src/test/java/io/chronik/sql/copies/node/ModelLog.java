@@ -1,7 +1,7 @@
 package io.chronik.sql.copies.node;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.history.Fate;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.protocol.Failure;
@@ -141,7 +141,7 @@ final class ModelLog implements CopyWriter {
     }
 
     @Override
-    public WrittenFile write(SourceTopic topic, OffsetRange range, long maxBytes, Path path) {
+    public WrittenFile write(ScannedTopic topic, PartitionRange range, long maxBytes, Path path) {
         duringWrite.run();
         if (range.start() < start || range.end() > stable()) throw new Failure("the offsets are out of range");
         long fileEnd = maxBytes == Long.MAX_VALUE ? range.end() : Math.min(range.end(), range.start() + maxBytes);

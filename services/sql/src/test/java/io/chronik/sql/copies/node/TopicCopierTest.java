@@ -3,8 +3,8 @@ package io.chronik.sql.copies.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.scan.OffsetRange;
-import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.scan.PartitionRange;
+import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.log.space.DiskSpace;
 import io.chronik.log.space.SpaceUse;
 import io.chronik.log.space.Writer;
@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Three nodes copy one partition, whose history is random, to their disks and to one bucket.
 @Tag("slow")
 class TopicCopierTest {
-    private static final SourceTopic TOPIC = new SourceTopic("orders", new Uuid(7, 7), 1, false, true);
-    private static final List<OffsetRange> ALL = List.of(new OffsetRange(0, 0, Long.MAX_VALUE));
+    private static final ScannedTopic TOPIC = new ScannedTopic("orders", new Uuid(7, 7), 1, false, true);
+    private static final List<PartitionRange> ALL = List.of(new PartitionRange(0, 0, Long.MAX_VALUE));
     private static final String PREFIX = "parquet/orders/kafka_partition=0/";
     private static final long SETTLE_MS = 100;
 
@@ -160,7 +160,7 @@ class TopicCopierTest {
         append(40);
         startAll();
         catchUp();
-        SourceTopic refunds = new SourceTopic("refunds", new Uuid(8, 8), 1, false, true);
+        ScannedTopic refunds = new ScannedTopic("refunds", new Uuid(8, 8), 1, false, true);
         TopicCopier other = new TopicCopier(contexts[1], directory.resolve("node-1"), refunds);
 
         // When
@@ -406,7 +406,7 @@ class TopicCopierTest {
         }
     }
 
-    private CopyStatus status(int node) {
+    private ParquetCopyStatus status(int node) {
         return nodes[node].status(Map.of(0, log.state()), 1);
     }
 
@@ -421,7 +421,7 @@ class TopicCopierTest {
     }
 
     private void start(int node) throws IOException {
-        Leadership leadership = new Leadership() {
+        TopicLeadership leadership = new TopicLeadership() {
             @Override
             public Map<Integer, LeaderLog> logs(Uuid topicId, Collection<Integer> partitions) {
                 return Map.of(0, log.state());

@@ -1,7 +1,0 @@
-package io.chronik.iceberg.files;
-
-import io.chronik.iceberg.columns.Evolution;
-import io.chronik.sql.table.scan.TopicSchemas;
-
-/// What decoding has found besides the rows. Thread-safe.
-record Findings(TopicSchemas schemas, Evolution evolution) {}
