@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.CompactionSwap;
@@ -7,6 +8,7 @@ import io.chronik.log.disk.Disk;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.SegmentFile;
 import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogState;
 import io.chronik.log.read.LogView;
@@ -24,12 +26,35 @@ import java.util.OptionalLong;
 /// crash-safe. Owned by the log's lane.
 public final class DamageRepair {
     private final SegmentedLog log;
+    private final LogContext context;
+    private final LogSegments segments;
+    private final LogExtent extent;
+    private final ProducerStates producers;
+    private final SyncProgress synced;
+    private final CheckpointSchedule checkpoints;
+    private final SegmentSwaps swaps;
     private final Optional<DamagedRange> unconfirmed;
     private boolean running;
     private WholeCopy wholeCopy;
 
-    DamageRepair(SegmentedLog log, Optional<DamagedRange> unconfirmed) {
+    DamageRepair(
+            SegmentedLog log,
+            LogContext context,
+            LogSegments segments,
+            LogExtent extent,
+            ProducerStates producers,
+            SyncProgress synced,
+            CheckpointSchedule checkpoints,
+            SegmentSwaps swaps,
+            Optional<DamagedRange> unconfirmed) {
         this.log = log;
+        this.context = context;
+        this.segments = segments;
+        this.extent = extent;
+        this.producers = producers;
+        this.synced = synced;
+        this.checkpoints = checkpoints;
+        this.swaps = swaps;
         this.unconfirmed = unconfirmed;
         this.wholeCopy = WholeCopy.resumed(log.compaction().state().level());
     }
@@ -41,24 +66,21 @@ public final class DamageRepair {
     /// `listener` runs on any thread when there is something to repair, and must not block. From now on, damage
     /// [awaits repair][LogView#awaitsRepair], and the log rejects a leader's appends while some of that is unseen.
     public void enable(Runnable listener) {
-        log.context.damage().repairWith(listener);
+        context.damage().repairWith(listener);
     }
 
     /// Treats the last batch as damaged if recovery has found it after a gap that nothing confirms. Call it right
     /// after opening, if another replica can supply the batch.
     public void doubtUnconfirmedEnd() {
-        if (unconfirmed.isEmpty() || unconfirmed.get().toOffset() != log.extent.end()) return;
-        log.context.damage().report(unconfirmed.get());
-        log.context.damage().afterProducerReplay(0);
+        if (unconfirmed.isEmpty() || unconfirmed.get().toOffset() != extent.end()) return;
+        context.damage().report(unconfirmed.get());
+        context.damage().afterProducerReplay(0);
     }
 
     /// Has the other replicas confirm the leader epochs that recovery has read from batches; see
     /// [LogView#hasUnconfirmedEpochs]. Call it right after opening, if there are other replicas.
     public void doubtRecoveredEpochs() {
-        log.context
-                .files()
-                .unconfirmedEpochs()
-                .doubt(log.extent.epochs(), log.view().damaged());
+        context.files().unconfirmedEpochs().doubt(extent.epochs(), log.view().damaged());
     }
 
     /// Takes over the leader epochs that this log has missed, from the committed history of another replica. Changes
@@ -76,7 +98,7 @@ public final class DamageRepair {
                 if (view.epochAt(offset).orElse(-1) < start.epoch()) return OptionalLong.of(offset);
             }
         }
-        log.extent.correctEpochs(merged);
+        extent.correctEpochs(merged);
         log.publish();
         log.takeCheckpoint();
         return OptionalLong.empty();
@@ -87,14 +109,14 @@ public final class DamageRepair {
     /// after opening. Returns whether it has changed the file; the log must then be closed and opened again.
     public boolean correctUnconfirmedEnd(int uncleanEpoch) {
         DamagedRange last = unconfirmed.orElse(null);
-        if (last == null || last.toOffset() != log.extent.end() || log.view().lastEpoch() < uncleanEpoch) return false;
+        if (last == null || last.toOffset() != extent.end() || log.view().lastEpoch() < uncleanEpoch) return false;
         if (log.view().damage().stream().anyMatch(range -> range.toOffset() == last.fromOffset())) return false;
         CleanerState cleaner = log.compaction().state();
         // The checkpoint that confirmed the gap may be lost.
         if (last.fromOffset() < cleaner.cleanEndOffset() || cleaner.level().reachesBeyond(last.fromOffset()))
             return false;
         try {
-            writeBaseOffset(log.segments.all().getLast().file(), last.fromPosition(), last.fromOffset());
+            writeBaseOffset(segments.all().getLast().file(), last.fromPosition(), last.fromOffset());
         } catch (IOException e) {
             throw log.broken("correction of a base offset in " + log.id(), e);
         }
@@ -107,7 +129,7 @@ public final class DamageRepair {
         Disk.DiskFile file = segment.acquire();
         try {
             file.write(ByteBuffer.allocate(Long.BYTES).putLong(0, baseOffset), position);
-            segment.sync(log.context.services().failure());
+            segment.sync(context.services().failure());
         } finally {
             segment.release();
         }
@@ -116,29 +138,29 @@ public final class DamageRepair {
     /// Extends the log to `endOffset` with a damaged range, so that lost offsets are not assigned again. All of the
     /// log must be durable.
     public void declareLostBelow(long endOffset, long nowMs) {
-        if (endOffset <= log.extent.end()) return;
-        log.segments.addLost(log.extent.end(), endOffset, nowMs);
-        log.context.damage().afterProducerReplay(0); // Recovery has not seen these batches either.
-        log.extent.skipTo(endOffset);
-        log.synced.restartAt(endOffset);
+        if (endOffset <= extent.end()) return;
+        segments.addLost(extent.end(), endOffset, nowMs);
+        context.damage().afterProducerReplay(0); // Recovery has not seen these batches either.
+        extent.skipTo(endOffset);
+        synced.restartAt(endOffset);
         log.publish();
         log.requestCheckpoint();
     }
 
     /// No source has the records of `ranges`. Replaces the result of the last call.
     public void onNoIntactCopy(List<DamagedRange> ranges) {
-        log.context.damage().onNoIntactCopy(ranges);
+        context.damage().onNoIntactCopy(ranges);
     }
 
     /// If a scrub has asked for it, reads the checkpoint files back and rewrites those that are wrong.
     public void healCheckpoints() {
-        if (log.isBroken() || !log.context.damage().takeCheckpointCheck()) return;
-        log.context.attempt("could not rewrite a damaged checkpoint", () -> {
-            OffsetCheckpoints.of(log.context.files())
+        if (log.isBroken() || !context.damage().takeCheckpointCheck()) return;
+        context.attempt("could not rewrite a damaged checkpoint", () -> {
+            OffsetCheckpoints.of(context.files())
                     .heal(log.start(), log.compaction().state());
-            log.context.directory().healMetadata();
+            context.directory().healMetadata();
         });
-        if (!log.checkpoints.verify()) log.requestCheckpoint();
+        if (!checkpoints.verify()) log.requestCheckpoint();
         log.tiering().healStartSnapshot();
     }
 
@@ -147,12 +169,12 @@ public final class DamageRepair {
     public Optional<SegmentRepair> prepare(DamagedRange range) {
         log.checkWritable();
         if (log.isRewriting() || !log.view().damage().contains(range)) return Optional.empty();
-        if (range.segmentBaseOffset() >= log.segments.sealedEndOffset(log.extent.end())) {
-            log.segments.roll();
+        if (range.segmentBaseOffset() >= segments.sealedEndOffset(extent.end())) {
+            segments.roll();
             log.publish();
         }
         running = true;
-        log.checkpoints.onStale(); // So that the damage is still known after a restart.
+        checkpoints.onStale(); // So that the damage is still known after a restart.
         LogState view = log.view();
         int index = view.indexOf(range.segmentBaseOffset());
         return Optional.of(new SegmentRepair(view, index, log.settings(), wholeCopy.preferredSource()));
@@ -168,7 +190,7 @@ public final class DamageRepair {
 
     /// Whether the output can replace the segment.
     private boolean accept(SegmentRepair done, long nowMs) {
-        if (!done.isFinished() || !log.segments.complete().contains(done.source())) return false;
+        if (!done.isFinished() || !segments.complete().contains(done.source())) return false;
         if (done.isPartOfWholeCopy()) {
             WholeCopy.Verdict verdict = wholeCopy.add(done, nowMs);
             if (verdict != WholeCopy.Verdict.RESTART) return verdict == WholeCopy.Verdict.FITS;
@@ -184,10 +206,9 @@ public final class DamageRepair {
     /// One replica may have dropped a tombstone or a marker while the other still has the records that it ends. A mix
     /// of both would bring those back, so the whole compacted part is copied.
     private void declareMismatchedBelow(long endOffset) {
-        for (Segment segment : log.segments.complete()) {
+        for (Segment segment : segments.complete()) {
             if (segment.baseOffset() >= endOffset) return;
-            log.context
-                    .damage()
+            context.damage()
                     .report(new DamagedRange(
                             segment.baseOffset(),
                             0,
@@ -200,13 +221,12 @@ public final class DamageRepair {
     }
 
     private void apply(SegmentRepair done, long committedOffset, long nowMs) {
-        LogContext context = log.context;
         Optional<DamagedRange> missed = context.damage().of(done.source()).stream()
                 .filter(context.damage()::isMissed)
                 .findFirst();
         CompactionSwap swap = done.swap(log.compaction().state());
         // The commit journal goes on from the old file's size.
-        boolean staysActive = done.source().equals(log.segments.last())
+        boolean staysActive = done.source().equals(segments.last())
                 && done.left().isEmpty()
                 && swap.sizeBytes() == done.source().sizeBytes();
         LogContext.Work beforehand = () -> {
@@ -216,13 +236,13 @@ public final class DamageRepair {
         };
         Runnable onReplaced = () -> {
             log.compaction().onRepaired(swap.cleaner());
-            if (staysActive) log.segments.unroll();
+            if (staysActive) segments.unroll();
             context.damage().onRewritten(done.source().baseOffset(), done.left());
-            log.extent.onRepaired(done);
+            extent.onRepaired(done);
             // Otherwise the producers are replayed first, which takes too long for a read to wait.
             if (missed.isEmpty()) log.publish();
         };
-        log.swaps.replace(
+        swaps.replace(
                 "the repair of " + log.id().topicPartition(),
                 List.of(done.source()),
                 swap,
@@ -234,20 +254,20 @@ public final class DamageRepair {
     private void rebuildProducers(SegmentRepair done, Optional<DamagedRange> missed, long committedOffset, long nowMs)
             throws IOException {
         if (missed.isPresent()) {
-            log.producers.rebuild().onRepaired(missed.get().fromOffset(), log.extent.end(), log.headers(), nowMs);
+            producers.rebuild().onRepaired(missed.get().fromOffset(), extent.end(), log.headers(), nowMs);
             log.compaction().onProducersRebuilt();
         }
         forgetMissedProducers();
         // A source may have skipped a batch before the high watermark passed it.
-        log.producers.rebuild().onSkipped(done.gaps(), done.skips(0, Long.MAX_VALUE) ? committedOffset : 0, nowMs);
+        producers.rebuild().onSkipped(done.gaps(), done.skips(0, Long.MAX_VALUE) ? committedOffset : 0, nowMs);
         log.mirror().closeDeletedTransactions();
         log.publish();
     }
 
     void forgetMissedProducers() {
-        long endOffset = log.context.damage().takeForgottenEndOffset();
+        long endOffset = context.damage().takeForgottenEndOffset();
         if (endOffset == 0) return;
-        log.producers.rebuild().onMissedBelow(endOffset);
-        log.tiering().keepProducersBelow(log.extent.start());
+        producers.rebuild().onMissedBelow(endOffset);
+        log.tiering().keepProducersBelow(extent.start());
     }
 }

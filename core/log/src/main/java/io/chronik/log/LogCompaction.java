@@ -14,6 +14,7 @@ import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.cleaner.SegmentCompaction;
 import io.chronik.log.disk.DiskFull;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.read.LogView;
 import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.segment.Segment;
@@ -46,6 +47,12 @@ public final class LogCompaction {
     private static final int REPORTED_FAILURES = 3;
 
     private final SegmentedLog log;
+    private final LogContext context;
+    private final LogSegments segments;
+    private final LogExtent extent;
+    private final ProducerStates producers;
+    private final SyncProgress synced;
+    private final SegmentSwaps swaps;
     private @Nullable SegmentCompaction running;
     private volatile boolean discarding;
     /// Null before the first compaction, and after segments have got other records in another way.
@@ -78,10 +85,24 @@ public final class LogCompaction {
     /// @param count how many have failed in a row
     private record Failed(SegmentCompaction.Failure last, int count) {}
 
-    LogCompaction(SegmentedLog log, CleanerState state) {
+    LogCompaction(
+            SegmentedLog log,
+            LogContext context,
+            LogSegments segments,
+            LogExtent extent,
+            ProducerStates producers,
+            SyncProgress synced,
+            SegmentSwaps swaps,
+            CleanerState state) {
         this.log = log;
+        this.context = context;
+        this.segments = segments;
+        this.extent = extent;
+        this.producers = producers;
+        this.synced = synced;
+        this.swaps = swaps;
         this.state = state;
-        this.rebuiltEndOffset = log.extent.end();
+        this.rebuiltEndOffset = extent.end();
     }
 
     CleanerState state() {
@@ -89,7 +110,7 @@ public final class LogCompaction {
     }
 
     long cleanEndOffset() {
-        return Math.min(state.cleanEndOffset(), log.extent.end());
+        return Math.min(state.cleanEndOffset(), extent.end());
     }
 
     /// Whether the topic's `cleanup.policy` includes `compact`. Any thread.
@@ -123,8 +144,8 @@ public final class LogCompaction {
         if (!isEnabled()) return;
         isPressed = true;
         // Otherwise a log whose records must stay for now would get a small segment each time.
-        Segment last = log.segments.last();
-        long roomBytes = log.context.services().space().roomBytes(Writer.RECORDS);
+        Segment last = segments.last();
+        long roomBytes = context.services().space().roomBytes(Writer.RECORDS);
         if (!isBusy() && last != null && last.sizeBytes() >= pressedBytes(log.view(), roomBytes)) log.roll();
     }
 
@@ -140,7 +161,7 @@ public final class LogCompaction {
 
     /// How long the response to a producer's append of `bytes` should wait for compaction to free the disk. Any thread.
     public long producerPauseMs(int bytes, LongSupplier clockMs) {
-        ProducerBrake brake = log.context.services().space().brake();
+        ProducerBrake brake = context.services().space().brake();
         return brake.isOn() && isEnabled() ? brake.pauseMs(bytes, clockMs.getAsLong()) : 0;
     }
 
@@ -168,11 +189,11 @@ public final class LogCompaction {
         CompactionPolicy policy = policy(highWatermark, keptOffset, nowMs);
         List<Segment> due = due(policy);
         if (due.isEmpty()) return Optional.empty();
-        int maxKeys = log.context.services().options().compactionKeys();
-        if (keyLists == null) keyLists = new KeyLists(log.context.files());
-        keyLists.retain(log.segments.all());
+        int maxKeys = context.services().options().compactionKeys();
+        if (keyLists == null) keyLists = new KeyLists(context.files());
+        keyLists.retain(segments.all());
         running = new SegmentCompaction(
-                log.context.files(), keyLists, log.view(), due, policy, log.history(), maxKeys, state);
+                context.files(), keyLists, log.view(), due, policy, log.history(), maxKeys, state);
         savedBytes = 0;
         if (wasOvertaken) running.mergeNothing();
         return Optional.of(running);
@@ -195,9 +216,9 @@ public final class LogCompaction {
 
     /// Assumes that all sealed segments are fsynced and stable by then. Once true, it is true for all later times.
     private boolean mayBeDueBy(long timeMs) {
-        if (log.segments.rollsByAge(log.settings(), timeMs)) return true;
+        if (segments.rollsByAge(log.settings(), timeMs)) return true;
         var then = new CompactionPolicy(log.settings(), Long.MAX_VALUE, firstDirtyOffset(), limit, timeMs);
-        List<Segment> cleanable = then.cleanable(log.segments.complete());
+        List<Segment> cleanable = then.cleanable(segments.complete());
         if (cleanable.isEmpty()) return false;
         return hasExpiredLeft || then.isDue(cleanable) || then.isPurgeDue(state.firstExpiry());
     }
@@ -219,7 +240,7 @@ public final class LogCompaction {
     private CompactionPolicy policy(long highWatermark, long keptOffset, long nowMs) {
         long limitOffset = Math.min(log.lastStableOffset(highWatermark).offset(), keptOffset);
         return new CompactionPolicy(
-                log.settings(), Math.min(limitOffset, log.synced.endOffset()), firstDirtyOffset(), limit, nowMs);
+                log.settings(), Math.min(limitOffset, synced.endOffset()), firstDirtyOffset(), limit, nowMs);
     }
 
     /// The segments to compact now, if any.
@@ -227,15 +248,15 @@ public final class LogCompaction {
         if (!isEnabled()
                 || isBusy()
                 || log.isBroken()
-                || !log.context.damage().ranges().isEmpty()
+                || !context.damage().ranges().isEmpty()
                 || lacksRoom()) return List.of();
         Abandoned last = abandoned;
         if (last != null && Math.abs(policy.nowMs() - last.atMs) < PAUSE_AFTER_VIOLATION_MS) return List.of();
         long wantedOffset = wantedOffset();
         boolean isAwaited = state.level().dedupedEndOffset() < wantedOffset && wantedOffset <= policy.highWatermark();
-        if (isAwaited && log.segments.sealedEndOffset(log.extent.end()) < wantedOffset) log.roll();
-        log.segments.rollWhenOld(policy.settings(), policy.nowMs());
-        List<Segment> cleanable = policy.cleanable(log.segments.complete());
+        if (isAwaited && segments.sealedEndOffset(extent.end()) < wantedOffset) log.roll();
+        segments.rollWhenOld(policy.settings(), policy.nowMs());
+        List<Segment> cleanable = policy.cleanable(segments.complete());
         boolean hasDirty = !cleanable.isEmpty() && cleanable.getLast().nextOffset() > policy.firstDirtyOffset();
         // One that has failed is tried again whatever has made it due, so that its failure does not outlast its cause.
         if (!(hasDirty || hasExpiredLeft || policy.isPurgeDue(state.firstExpiry()))) failed = null;
@@ -253,7 +274,7 @@ public final class LogCompaction {
         Failed last = failed;
         if (last == null || last.last.neededBytes() == 0) return false;
         try {
-            log.context.services().space().require(Writer.COMPACTION, name(), last.last.neededBytes());
+            context.services().space().require(Writer.COMPACTION, name(), last.last.neededBytes());
             return false;
         } catch (DiskFull waits) {
             return true;
@@ -284,8 +305,7 @@ public final class LogCompaction {
         Optional<CompactionSwap> swap = step.result(state);
         List<Segment> reliedOn = step.reliedOn();
         wasOvertaken = step.isOvertaken();
-        boolean applies =
-                !log.isBroken() && !log.view().damaged() && !reliedOn.isEmpty() && log.segments.hasRun(reliedOn);
+        boolean applies = !log.isBroken() && !log.view().damaged() && !reliedOn.isEmpty() && segments.hasRun(reliedOn);
         // A compaction that has read a changing log proves nothing.
         if (applies) {
             step.violation().ifPresent(violation -> abandon(step, violation));
@@ -300,8 +320,8 @@ public final class LogCompaction {
         long stepBytes = LogSegments.sizeOf(sources) - swap.get().sizeBytes();
         savedBytes += stepBytes;
         // It may have written outputs for the sources that retention has deleted.
-        if (wasOvertaken) log.context.attempt("could not delete a compacted segment", step::deleteOutputs);
-        if (step.hasPurged()) log.context.services().journal().eraseOlderThan(deleteRetentionMs(), step.preparedMs());
+        if (wasOvertaken) context.attempt("could not delete a compacted segment", step::deleteOutputs);
+        if (step.hasPurged()) context.services().journal().eraseOlderThan(deleteRetentionMs(), step.preparedMs());
         if (step.onApplied()) running = step;
         else onCompacted(step);
         return stepBytes;
@@ -336,7 +356,7 @@ public final class LogCompaction {
 
     private void discardLater(SegmentCompaction finished) {
         discarding = true;
-        log.context.services().background().execute(() -> {
+        context.services().background().execute(() -> {
             finished.discard();
             discarding = false;
         });
@@ -349,7 +369,7 @@ public final class LogCompaction {
             log.publish();
         };
         try {
-            log.swaps.replace(name(), sources, swap, () -> {}, onReplaced, () -> {});
+            swaps.replace(name(), sources, swap, () -> {}, onReplaced, () -> {});
         } catch (LogFailure failure) {
             onFailed(new SegmentCompaction.Failure(String.valueOf(failure.getMessage()), failure.diskFull() ? 1 : 0));
             // Otherwise the swap is decided, and needs its outputs.
@@ -364,18 +384,18 @@ public final class LogCompaction {
     /// whose tombstones or markers it will never get, and must be copied afresh.
     public boolean canContinueFrom(CompactionLevel source) {
         CompactionLevel own = state.level();
-        long safeOffset = Math.max(log.extent.end(), own.dedupedEndOffset());
+        long safeOffset = Math.max(extent.end(), own.dedupedEndOffset());
         boolean isSame = source.withUsedEnd(own.usedEndOffset()).equals(own);
         return source.purgedEndOffset() <= safeOffset || isSame || hasNothing();
     }
 
     private boolean hasNothing() {
-        return log.extent.start() == log.extent.end() && !log.producers.hasOpenTransaction();
+        return extent.start() == extent.end() && !producers.hasOpenTransaction();
     }
 
     /// Call it before batches from a replica at the level `source` are appended.
     void beforeCopying(CompactionLevel source) {
-        long endOffset = log.extent.end();
+        long endOffset = extent.end();
         CompactionLevel own = state.level();
         if (!source.usesFrom(endOffset) && !own.usesFrom(endOffset)) return;
         boolean begins = hasNothing() && source.usesFrom(endOffset);
@@ -389,7 +409,7 @@ public final class LogCompaction {
     }
 
     void onProducersRebuilt() {
-        rebuiltEndOffset = log.extent.end();
+        rebuiltEndOffset = extent.end();
         keyLists = null;
     }
 
@@ -430,12 +450,12 @@ public final class LogCompaction {
     }
 
     private void store(CleanerState next) {
-        log.swaps.requireFinished();
+        swaps.requireFinished();
         try {
-            OffsetCheckpoints.of(log.context.files()).writeCleaner(next);
-            log.context.directory().sync();
+            OffsetCheckpoints.of(context.files()).writeCleaner(next);
+            context.directory().sync();
         } catch (IOException e) {
-            log.context.services().reportFsyncFailure(e);
+            context.services().reportFsyncFailure(e);
             throw LogFailure.of("cleaner state of " + log.id() + " not written", e);
         }
         state = next;

@@ -2,6 +2,7 @@ package io.chronik.log;
 
 import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.batch.MirroredProducerIds;
+import io.chronik.log.producer.ProducerStates;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -14,10 +15,14 @@ public final class LogMirror {
     private static final Logger LOG = LoggerFactory.getLogger(LogMirror.class);
 
     private final SegmentedLog log;
+    private final LogExtent extent;
+    private final ProducerStates producers;
     private boolean isEnabled;
 
-    LogMirror(SegmentedLog log) {
+    LogMirror(SegmentedLog log, LogExtent extent, ProducerStates producers) {
         this.log = log;
+        this.extent = extent;
+        this.producers = producers;
     }
 
     /// While the log is a mirror, `retention.ms` and `retention.bytes` do not apply. It loses only the records below
@@ -38,10 +43,10 @@ public final class LogMirror {
     /// It may append only some of the first batches: when it throws `LogFailure`, or at a gap of more than 2^37
     /// offsets. The caller continues from the log's end.
     public FollowerAppend append(ByteBuffer batches, long endOffset, int leaderEpoch, long nowMs) {
-        Optional<String> wrong = MirrorAppend.findProblem(batches, log.extent.end());
+        Optional<String> wrong = MirrorAppend.findProblem(batches, extent.end());
         if (wrong.isPresent()) return new FollowerAppend.Rejected(wrong.get());
         beginAppend(leaderEpoch, nowMs).run(batches, endOffset);
-        return new FollowerAppend.Appended(log.extent.end());
+        return new FollowerAppend.Appended(extent.end());
     }
 
     /// Aborts the open transaction of a mirrored producer, at an offset where the source has no batch.
@@ -52,26 +57,25 @@ public final class LogMirror {
     /// Aborts every open transaction of a mirrored producer, because its marker will never arrive. Returns whether
     /// there was one.
     public boolean abortTransactions(int leaderEpoch, long nowMs) {
-        long endOffset = log.extent.end();
-        for (long producerId : log.producers.mirroredInTransaction()) {
+        long endOffset = extent.end();
+        for (long producerId : producers.mirroredInTransaction()) {
             beginAppend(leaderEpoch, nowMs).abort(producerId, nowMs);
             LOG.atWarn()
                     .addKeyValue("partition", log.id())
                     .addKeyValue("sourceProducerId", MirroredProducerIds.sourceIdOf(producerId))
                     .log("aborted a copied transaction whose outcome is lost");
         }
-        return log.extent.end() > endOffset;
+        return extent.end() > endOffset;
     }
 
     private MirrorAppend beginAppend(int leaderEpoch, long nowMs) {
         log.checkWritableAsLeader();
-        return new MirrorAppend(
-                log.producers, log.extent.end(), leaderEpoch, batches -> log.write(batches, null, nowMs));
+        return new MirrorAppend(producers, extent.end(), leaderEpoch, batches -> log.write(batches, null, nowMs));
     }
 
     /// Closes deleted transactions, but not in a mirror, whose next abort marker must also cover what a replica with a
     /// lower start offset still has.
     void closeDeletedTransactions() {
-        if (!isEnabled) log.producers.closeMirroredBelow(log.extent.start());
+        if (!isEnabled) producers.closeMirroredBelow(extent.start());
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.log;
 
 import io.chronik.base.Invariant;
+import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.ExpiredRecords;
 import io.chronik.log.cleaner.LocalRetention;
@@ -8,6 +9,7 @@ import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.segment.Segment;
 import java.util.List;
 import org.slf4j.Logger;
@@ -19,9 +21,28 @@ public final class LogRetention {
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
 
     private final SegmentedLog log;
+    private final LogContext context;
+    private final LogSegments segments;
+    private final LogExtent extent;
+    private final ProducerStates producers;
+    private final CheckpointSchedule checkpoints;
+    private final SegmentSwaps swaps;
 
-    LogRetention(SegmentedLog log) {
+    LogRetention(
+            SegmentedLog log,
+            LogContext context,
+            LogSegments segments,
+            LogExtent extent,
+            ProducerStates producers,
+            CheckpointSchedule checkpoints,
+            SegmentSwaps swaps) {
         this.log = log;
+        this.context = context;
+        this.segments = segments;
+        this.extent = extent;
+        this.producers = producers;
+        this.checkpoints = checkpoints;
+        this.swaps = swaps;
     }
 
     /// The offset below which retention permits deleting at `nowMs`, among the records from `fromOffset` up to
@@ -43,7 +64,7 @@ public final class LogRetention {
 
     /// How far [#deleteOldSegments] would delete at most. Changes nothing.
     public RetentionReach reach(long highWatermark, long nowMs) {
-        return policy().reach(log.segments.all(), log.extent.start(), log.belowUnseen(highWatermark), nowMs);
+        return policy().reach(segments.all(), extent.start(), log.belowUnseen(highWatermark), nowMs);
     }
 
     /// Like [#reach], but into the segment of a stalled `highWatermark`, if all of that has expired.
@@ -51,7 +72,7 @@ public final class LogRetention {
         if (log.tiering().uploaded() != null || log.belowUnseen(Long.MAX_VALUE) != Long.MAX_VALUE)
             return reach(highWatermark, nowMs);
         RetentionReach whole = reach(Long.MAX_VALUE, nowMs);
-        long limitOffset = Math.max(highWatermark, log.extent.start());
+        long limitOffset = Math.max(highWatermark, extent.start());
         return new RetentionReach(
                 Math.min(whole.endOffset(), limitOffset),
                 Math.min(whole.bySizeOffset(), limitOffset),
@@ -70,18 +91,16 @@ public final class LogRetention {
     /// records at or above `highWatermark`. Also rolls the active segment if it is too old. Returns the bytes
     /// freed.
     public long deleteOldSegments(long highWatermark, long nowMs) {
-        log.swaps.resume();
-        log.segments.rollWhenOld(log.settings(), nowMs);
+        swaps.resume();
+        segments.rollWhenOld(log.settings(), nowMs);
         log.countIndex();
         log.requestCheckpoint();
         // A segment may be deleted only after a snapshot covers its producer state.
-        long removable =
-                log.producers.isEmpty() ? highWatermark : Math.min(highWatermark, log.checkpoints.recoveryPoint());
+        long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
         long freed = removeOldest(
-                policy().deletable(log.segments.all(), log.extent.start(), log.belowUnseen(removable), nowMs),
-                highWatermark);
+                policy().deletable(segments.all(), extent.start(), log.belowUnseen(removable), nowMs), highWatermark);
         log.storeConfirmation();
-        log.producers.expire(nowMs - log.context.services().options().producerIdExpirationMs());
+        producers.expire(nowMs - context.services().options().producerIdExpirationMs());
         if (log.settings().durability() == Durability.PAGE_CACHE) log.makeDurable();
         return freed;
     }
@@ -95,28 +114,28 @@ public final class LogRetention {
 
     long removeOldest(int count, long limitOffset) {
         if (count == 0) return 0;
-        List<Segment> removed = log.segments.all().subList(0, count);
+        List<Segment> removed = segments.all().subList(0, count);
         long endOffset = removed.getLast().nextOffset();
         Invariant.check(
                 endOffset <= limitOffset,
                 "retention would delete up to %d, above its limit %d",
                 endOffset,
                 limitOffset);
-        if (count == log.segments.all().size()) log.segments.roll();
+        if (count == segments.all().size()) segments.roll();
         // Otherwise the start offset moves, which writes it.
-        if (endOffset <= log.extent.start()) log.tiering().keepProducersBelow(log.extent.start());
+        if (endOffset <= extent.start()) log.tiering().keepProducersBelow(extent.start());
         // The start offset must be durable before a file is deleted, or recovery would report the gap as damage.
         advanceStartPast(removed);
-        log.segments.dropOldest(count);
+        segments.dropOldest(count);
         log.publish();
         long freed = LogSegments.sizeOf(removed);
         log.requestCheckpoint();
-        log.segments.deleteLater(removed);
+        segments.deleteLater(removed);
         LOG.atInfo()
                 .addKeyValue("partition", log.id())
                 .addKeyValue("segments", count)
                 .addKeyValue("bytes", freed)
-                .addKeyValue("startOffset", log.extent.start())
+                .addKeyValue("startOffset", extent.start())
                 .log("old segments deleted");
         return freed;
     }
@@ -129,7 +148,7 @@ public final class LogRetention {
             if (!failure.diskFull()) throw failure;
             // The disk is full, and only retention can free it. Deleting the indexes first makes room for the small
             // checkpoint file.
-            log.segments.deleteIndexes(removed);
+            segments.deleteIndexes(removed);
             log.advanceStart(unconfirmed);
         }
     }

@@ -10,6 +10,7 @@ import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.producer.CutTransaction;
 import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.segment.LogDamaged;
@@ -29,11 +30,28 @@ public final class LogTiering {
     private static final Logger LOG = LoggerFactory.getLogger(LogTiering.class);
 
     private final SegmentedLog log;
+    private final LogContext context;
+    private final LogSegments segments;
+    private final LogExtent extent;
+    private final ProducerStates producers;
+    private final SegmentSwaps swaps;
     private final long missedProducersEndOffset;
     private @Nullable Uploaded uploaded;
 
-    LogTiering(SegmentedLog log, long missedProducersEndOffset) {
+    LogTiering(
+            SegmentedLog log,
+            LogContext context,
+            LogSegments segments,
+            LogExtent extent,
+            ProducerStates producers,
+            SegmentSwaps swaps,
+            long missedProducersEndOffset) {
         this.log = log;
+        this.context = context;
+        this.segments = segments;
+        this.extent = extent;
+        this.producers = producers;
+        this.swaps = swaps;
         this.missedProducersEndOffset = missedProducersEndOffset;
     }
 
@@ -60,35 +78,34 @@ public final class LogTiering {
 
     /// What the log knows of its producers from the batches below its start offset.
     public ProducerSnapshot producersAtStart() {
-        return log.producers.before(log.extent.start());
+        return producers.before(extent.start());
     }
 
     /// Takes over the [#producersAtStart()] of another replica, after a restart at that replica's start offset.
     public void adoptProducers(ProducerSnapshot snapshot) {
-        Invariant.check(
-                log.producers.isEmpty() && snapshot.offset() == log.extent.end(), "producers must fit an empty log");
-        log.producers.adopt(snapshot);
+        Invariant.check(producers.isEmpty() && snapshot.offset() == extent.end(), "producers must fit an empty log");
+        producers.adopt(snapshot);
         writeStartSnapshot(snapshot);
         log.requestCheckpoint();
     }
 
     /// The batches below `startOffset` are no longer repaired, and are about to be deleted.
     void keepProducersBelow(long startOffset) {
-        if (uploaded != null && startOffset > 0) writeStartSnapshot(log.producers.before(startOffset));
+        if (uploaded != null && startOffset > 0) writeStartSnapshot(producers.before(startOffset));
     }
 
     void healStartSnapshot() {
-        if (!startSnapshot().covers(log.extent.start())) keepProducersBelow(log.extent.start());
+        if (!startSnapshot().covers(extent.start())) keepProducersBelow(extent.start());
     }
 
     /// A failure must not stop the deletion, which may be what frees a full disk.
     private void writeStartSnapshot(ProducerSnapshot snapshot) {
         try {
-            log.context.directory().create();
+            context.directory().create();
             startSnapshot().write(snapshot);
-            log.context.directory().sync();
+            context.directory().sync();
         } catch (IOException e) {
-            log.context.services().reportFsyncFailure(e);
+            context.services().reportFsyncFailure(e);
             LOG.atWarn()
                     .addKeyValue("partition", log.id())
                     .setCause(e)
@@ -98,7 +115,7 @@ public final class LogTiering {
     }
 
     StartSnapshot startSnapshot() {
-        return new StartSnapshot(log.context.files());
+        return new StartSnapshot(context.files());
     }
 
     /// Appends the abort markers that the log lacks after a restore or an unclean election has cut it off: one for
@@ -125,7 +142,7 @@ public final class LogTiering {
 
     /// The batches below `endOffset` were restored from another log, so a producer with one of their ids starts anew.
     public void setRestoredEnd(long endOffset) {
-        log.producers.eviction().setRestoredEnd(endOffset);
+        producers.eviction().setRestoredEnd(endOffset);
     }
 
     /// The caller fills the result on a background thread, passes it to [#prepend], and closes it.
@@ -140,22 +157,20 @@ public final class LogTiering {
         long startOffset = Math.max(prefix.baseOffset(), lowestOffset);
         String work = "adding restored records to " + log.id().topicPartition();
         try {
-            if (startOffset >= log.extent.start()
-                    || log.isRewriting()
-                    || log.view().damaged()
-                    || !prefix.fits(log.view())) return false;
+            if (startOffset >= extent.start() || log.isRewriting() || log.view().damaged() || !prefix.fits(log.view()))
+                return false;
         } catch (IOException e) {
             throw LogFailure.of(work, e);
         }
         log.compaction().beforePrepending(prefix);
         log.makeDurable();
         healStartSnapshot();
-        log.swaps.prepare(work, () -> prefix.install().ifPresent(log.segments::prepend));
-        log.extent.onPrepended(prefix, startOffset);
-        log.context.damage().forgetBelow(startOffset);
-        log.swaps.runToEnd(work, this::storeStart, () -> {
+        swaps.prepare(work, () -> prefix.install().ifPresent(segments::prepend));
+        extent.onPrepended(prefix, startOffset);
+        context.damage().forgetBelow(startOffset);
+        swaps.runToEnd(work, this::storeStart, () -> {
             log.compaction().onPrepended(startOffset);
-            log.producers.eviction().admitFormer();
+            producers.eviction().admitFormer();
             log.publish();
         });
         return true;
@@ -163,9 +178,8 @@ public final class LogTiering {
 
     /// The log must be durable. Recovery takes the higher of the two stored start offsets, so the last write decides.
     private void storeStart() throws IOException {
-        LogContext context = log.context;
         OffsetCheckpoints files = OffsetCheckpoints.of(context.files());
-        files.writeEpochs(log.extent.epochs(), log.extent.end(), CheckpointFile.Sync.BEFORE_RENAME);
+        files.writeEpochs(extent.epochs(), extent.end(), CheckpointFile.Sync.BEFORE_RENAME);
         context.directory().sync();
         log.image().checkpoint().write(context.disk(), context.directory(), CheckpointFile.Sync.BEFORE_RENAME);
         context.directory().sync();

@@ -1,6 +1,7 @@
 package io.chronik.log;
 
 import io.chronik.log.LogContext.Work;
+import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.disk.FsyncFailure;
@@ -22,13 +23,29 @@ final class SegmentSwaps {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentSwaps.class);
 
     private final SegmentedLog log;
+    private final LogContext context;
+    private final LogSegments segments;
+    private final LogExtent extent;
+    private final SyncProgress synced;
+    private final CheckpointSchedule checkpoints;
     private final Deque<Work> steps = new ArrayDeque<>();
     private volatile @Nullable LogFailure unfinished;
     private String what = "";
     private boolean isRunning;
 
-    SegmentSwaps(SegmentedLog log) {
+    SegmentSwaps(
+            SegmentedLog log,
+            LogContext context,
+            LogSegments segments,
+            LogExtent extent,
+            SyncProgress synced,
+            CheckpointSchedule checkpoints) {
         this.log = log;
+        this.context = context;
+        this.segments = segments;
+        this.extent = extent;
+        this.synced = synced;
+        this.checkpoints = checkpoints;
     }
 
     /// Why a swap is unfinished. Any thread.
@@ -54,7 +71,6 @@ final class SegmentSwaps {
             Work beforehand,
             Runnable onReplaced,
             Work afterwards) {
-        LogContext context = log.context;
         log.makeDurable();
         LogCheckpoint before = log.image().checkpoint();
         prepare(work, () -> {
@@ -66,12 +82,12 @@ final class SegmentSwaps {
                 context.directory()::sync,
                 () -> {
                     synchronized (context.files().swapLock()) {
-                        log.segments.replace(sources, swap);
+                        segments.replace(sources, swap);
                         onReplaced.run();
                     }
                 },
                 () -> {
-                    swap.finish(context.files(), Optional.of(before), Optional.of(log.extent.epochs()));
+                    swap.finish(context.files(), Optional.of(before), Optional.of(extent.epochs()));
                     // A truncation may follow, after which the swap must not be repeated.
                     context.directory().sync();
                 },
@@ -82,8 +98,8 @@ final class SegmentSwaps {
     /// must be durable.
     void prepare(String work, Work decision) {
         try {
-            log.synced.beforeSwap();
-            log.checkpoints.beforeSwap(log.headers().firstOffset().orElse(log.extent.end()));
+            synced.beforeSwap();
+            checkpoints.beforeSwap(log.headers().firstOffset().orElse(extent.end()));
             decision.run();
         } catch (FsyncFailure e) {
             throw log.broken(work, e);
@@ -118,7 +134,7 @@ final class SegmentSwaps {
         } finally {
             isRunning = false;
         }
-        log.checkpoints.onStale();
+        checkpoints.onStale();
         log.requestCheckpoint();
         if (unfinished == null) return;
         unfinished = null;

@@ -55,7 +55,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// It appends, makes durable, truncates and publishes. [LogExtent] holds the offsets and epochs, [LogSegments] the
 /// files, [ProducerStates] the producers, [SyncProgress] the durable end, and [CheckpointSchedule] the recovery point.
-/// The parts, such as [LogRetention], share those. This class orders its steps so that a crash at any point is safe:
+/// The parts, such as [LogRetention], are given those that they use.
+///
+/// This class orders its steps so that a crash at any point is safe:
 ///
 /// - An append is validated before anything changes, and is published only after its write has succeeded.
 /// - A checkpoint is written only after all data in it is durable.
@@ -66,13 +68,13 @@ import org.slf4j.LoggerFactory;
 final class SegmentedLog implements PartitionLog {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentedLog.class);
 
-    final LogContext context;
-    final LogSegments segments;
-    final LogExtent extent;
-    final ProducerStates producers;
-    final SyncProgress synced;
-    final CheckpointSchedule checkpoints;
-    final SegmentSwaps swaps = new SegmentSwaps(this);
+    private final LogContext context;
+    private final LogSegments segments;
+    private final LogExtent extent;
+    private final ProducerStates producers;
+    private final SyncProgress synced;
+    private final CheckpointSchedule checkpoints;
+    private final SegmentSwaps swaps;
 
     private final LogRetention retention;
     private final LogCompaction compaction;
@@ -120,11 +122,14 @@ final class SegmentedLog implements PartitionLog {
                         context.services().background()),
                 context.services().options().checkpointBytes(),
                 recovered.recoveryPoint());
-        this.retention = new LogRetention(this);
-        this.compaction = new LogCompaction(this, recovered.cleaner());
-        this.repair = new DamageRepair(this, recovered.unconfirmed());
-        this.mirror = new LogMirror(this);
-        this.tiering = new LogTiering(this, recovered.missedEndOffset());
+        this.swaps = new SegmentSwaps(this, context, segments, extent, synced, checkpoints);
+        this.retention = new LogRetention(this, context, segments, extent, producers, checkpoints, swaps);
+        this.compaction =
+                new LogCompaction(this, context, segments, extent, producers, synced, swaps, recovered.cleaner());
+        this.repair = new DamageRepair(
+                this, context, segments, extent, producers, synced, checkpoints, swaps, recovered.unconfirmed());
+        this.mirror = new LogMirror(this, extent, producers);
+        this.tiering = new LogTiering(this, context, segments, extent, producers, swaps, recovered.missedEndOffset());
         repair.forgetMissedProducers();
         this.latest = this::view;
         this.view = state();

@@ -29,7 +29,8 @@ class LogInvariantsTest {
         long usedBytes = disk.usedBytes();
         assertThatThrownBy(step).isInstanceOf(Invariant.Violation.class).hasMessageContaining(message);
         assertThat(log.view()).isSameAs(view);
-        assertThat(log.synced.endOffset()).isEqualTo(view.durableEndOffset());
+        log.publish();
+        assertThat(log.view().durableEndOffset()).isEqualTo(view.durableEndOffset());
         assertThat(disk.list(logs.directory())).isEqualTo(files);
         assertThat(disk.usedBytes()).isEqualTo(usedBytes);
     }
@@ -69,8 +70,8 @@ class LogInvariantsTest {
 
     @Test
     void retentionDeletesNoSegmentThatReachesAboveItsLimit() {
-        while (log.segments.all().size() < 2) append();
-        long limitOffset = log.segments.all().getFirst().nextOffset() - 1;
+        while (log.view().segments().size() < 2) append();
+        long limitOffset = log.view().segments().getFirst().nextOffset() - 1;
 
         assertStopped(() -> log.retention().removeOldest(1, limitOffset), "above its limit");
     }

@@ -1,10 +1,10 @@
 package io.chronik.log.recovery;
-import io.chronik.log.segment.NestedBatches;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.segment.BatchScanner;
 import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.NestedBatches;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;

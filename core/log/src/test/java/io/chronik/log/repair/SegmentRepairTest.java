@@ -1,6 +1,4 @@
 package io.chronik.log.repair;
-import org.apache.kafka.common.header.internals.RecordHeader;
-import org.apache.kafka.common.header.Header;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -48,6 +46,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -946,7 +946,8 @@ class SegmentRepairTest {
     @ParameterizedTest
     @CsvSource({"1000,0", "1000,200", "500,0", "500,200"})
     void theBatchesInTheValueOfOneWithADestroyedHeaderAreNeverServed(int before, int headerBytes) throws IOException {
-        Header[] headers = headerBytes == 0 ? new Header[0] : new Header[] {new RecordHeader("h", new byte[headerBytes])};
+        Header[] headers =
+                headerBytes == 0 ? new Header[0] : new Header[] {new RecordHeader("h", new byte[headerBytes])};
         SimpleRecord outer = new SimpleRecord(NOW_MS, null, foreignBatches(1_200, 5), headers);
         for (Reopening reopening : Reopening.values()) {
             for (int after : new int[] {10, 2_000}) {
