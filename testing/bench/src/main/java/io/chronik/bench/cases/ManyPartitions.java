@@ -27,7 +27,6 @@ final class ManyPartitions {
     private static final String HEAP_PER_PARTITION = "heapBytesPerPartition";
     private static final String OPEN_FILES = "openPartitionFiles";
     private static final int IDLE_SECONDS = 15;
-    private static final int MAX_PER_REQUEST = 10_000;
 
     private ManyPartitions() {}
 
@@ -41,8 +40,7 @@ final class ManyPartitions {
                 String name = "many";
                 double create = secondsSince(System.nanoTime(), () -> {
                     try (Topics topics = new Topics(target)) {
-                        topics.create(name, Math.min(partitions, MAX_PER_REQUEST));
-                        if (partitions > MAX_PER_REQUEST) topics.grow(name, partitions);
+                        topics.create(name, partitions);
                         topics.awaitLeaders(name, partitions);
                     }
                 });

@@ -33,6 +33,9 @@ import org.apache.kafka.common.errors.TopicExistsException;
 public final class Topics implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 240;
 
+    /// The limit of both Kafka and Chronik.
+    private static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
+
     private final Admin admin;
 
     public Topics(Target target) {
@@ -140,9 +143,15 @@ public final class Topics implements AutoCloseable {
         });
     }
 
+    /// Creates a topic with one replica, in as many requests as its partitions need.
     public Uuid create(String name, int partitions) {
-        var created = admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1)));
+        int count = Math.min(partitions, MAX_PARTITIONS_PER_REQUEST);
+        var created = admin.createTopics(List.of(new NewTopic(name, count, (short) 1)));
         get(created.all());
+        while (count < partitions) {
+            count = Math.min(partitions, count + MAX_PARTITIONS_PER_REQUEST);
+            grow(name, count);
+        }
         return get(created.topicId(name));
     }
 
