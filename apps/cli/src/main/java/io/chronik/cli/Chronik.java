@@ -1,9 +1,9 @@
 package io.chronik.cli;
 
 import io.chronik.commands.client.CommandGroup;
+import io.chronik.commands.output.BuildVersion;
 import io.chronik.commands.output.HelpOption;
 import io.chronik.commands.output.Terminal;
-import io.chronik.commands.output.BuildVersion;
 import io.chronik.host.startup.ReachedCaps;
 import java.io.PrintWriter;
 import java.text.DecimalFormatSymbols;

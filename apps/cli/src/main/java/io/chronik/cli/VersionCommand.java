@@ -1,8 +1,8 @@
 package io.chronik.cli;
 
+import io.chronik.commands.output.BuildVersion;
 import io.chronik.commands.output.HelpOption;
 import io.chronik.commands.output.Output;
-import io.chronik.commands.output.BuildVersion;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -31,8 +31,8 @@ final class VersionCommand implements Callable<Integer> {
         versions.put("commit", BuildVersion.commit());
         output.show(
                 versions,
-                out -> out.println("chronik " + BuildVersion.withCommit() + " (Kafka protocol " + BuildVersion.ofProtocol()
-                        + ", Java " + Runtime.version() + ")"));
+                out -> out.println("chronik " + BuildVersion.withCommit() + " (Kafka protocol "
+                        + BuildVersion.ofProtocol() + ", Java " + Runtime.version() + ")"));
         return 0;
     }
 }

@@ -8,6 +8,7 @@ import io.chronik.protocol.Failure;
 import io.chronik.tls.InvalidKeysException;
 import io.chronik.tls.JdkTls;
 import io.chronik.tls.Pem;
+import io.chronik.tls.https.HttpCall;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,8 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Requests to Kubernetes' API server, as the pod's service account and within its namespace. They block, and throw
@@ -77,15 +76,13 @@ final class KubernetesApi implements AutoCloseable {
                             method,
                             HttpRequest.BodyPublishers.ofString(body == null ? "" : JSON.writeValueAsString(body)))
                     .build();
-            // The client's own timeout would not cover the response's body.
-            HttpResponse<byte[]> response = http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
-                    .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
+            HttpResponse<byte[]> response =
+                    HttpCall.send(http, request, HttpResponse.BodyHandlers.ofByteArray(), TIMEOUT);
             JsonNode result = JSON.readTree(response.body());
             if (response.statusCode() / 100 == 2) return result;
             throw new Failure("Kubernetes rejected " + method + " " + resource + ": "
                     + result.path("message").asText());
-        } catch (IOException | CompletionException e) {
+        } catch (IOException e) {
             throw new Failure("a request to Kubernetes at " + server + " failed: " + Causes.describe(e), e);
         }
     }

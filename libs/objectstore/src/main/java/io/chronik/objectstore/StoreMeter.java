@@ -4,13 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /// Counts the requests, bytes and failures of the stores that it wraps. Thread-safe.
 public final class StoreMeter {
@@ -28,7 +26,6 @@ public final class StoreMeter {
     private static final class Counts {
         final LongAdder requests = new LongAdder();
         final LongAdder bytes = new LongAdder();
-        volatile @Nullable StoreFailure current;
         final Map<StoreFailure.Kind, LongAdder> failures = new ConcurrentHashMap<>();
     }
 
@@ -61,12 +58,6 @@ public final class StoreMeter {
         return count == null ? 0 : count.sum();
     }
 
-    /// The latest failure of this operation, unless one has succeeded since. A missing object does not count, because
-    /// only the caller knows whether it should exist.
-    public Optional<StoreFailure> currentFailure(Operation operation) {
-        return Optional.ofNullable(of(operation).current);
-    }
-
     private Counts of(Operation operation) {
         return requireNonNull(counts.get(operation));
     }
@@ -76,7 +67,6 @@ public final class StoreMeter {
         own.requests.increment();
         return request.whenComplete((result, thrown) -> {
             if (thrown == null) {
-                own.current = null;
                 own.bytes.add(bytes.applyAsLong(result));
                 return;
             }
@@ -84,7 +74,6 @@ public final class StoreMeter {
                 own.failures
                         .computeIfAbsent(failure.kind(), _ -> new LongAdder())
                         .increment();
-                own.current = failure.kind() == StoreFailure.Kind.NO_SUCH_OBJECT ? null : failure;
                 listener.accept(operation, failure);
             });
         });

@@ -24,16 +24,13 @@ class StoreMeterTest {
     }
 
     @Test
-    void aFailureIsCurrentUntilTheSameOperationSucceeds() {
+    void aFailedRequestCountsByItsKindAndWithoutItsBytes() {
         memory.fail(Kind.THROTTLED);
-        StoreFailure failure = StoreContract.failureOf(store.put("a", Content.of(new byte[1])));
+        var _ = StoreContract.failureOf(store.put("a", Content.of(new byte[1])));
         memory.heal();
-        store.list("", "").join();
-        assertThat(meter.currentFailure(Operation.PUT)).containsSame(failure);
 
         store.put("a", Content.of(new byte[1])).join();
 
-        assertThat(meter.currentFailure(Operation.PUT)).isEmpty();
         assertThat(meter.failures(Operation.PUT, Kind.THROTTLED)).isOne();
         assertThat(meter.bytes(Operation.PUT)).isOne();
     }

@@ -161,10 +161,6 @@ final class OfflineReplicas {
         return closing.contains(id) || lost.containsKey(id);
     }
 
-    Set<TopicIdPartition> ids() {
-        return Set.copyOf(lost.keySet());
-    }
-
     List<TopicIdPartition> unreadable() {
         return lost.entrySet().stream()
                 .filter(entry -> entry.getValue() == ReplicaLoss.UNREADABLE)

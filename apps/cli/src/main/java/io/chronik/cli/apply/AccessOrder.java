@@ -24,7 +24,10 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 /// Orders the changes of ACLs and members so that, wherever the run stops, each user may do only what it could do
 /// before or can do afterwards. Where that permits, an ALLOW is added before the one that it replaces is removed. Pure.
 record AccessOrder(
-        AclPolicy before, List<PlannedChange.AddAcl> added, List<PlannedChange.RemoveAcl> removed, List<PlannedChange.Members> members) {
+        AclPolicy before,
+        List<PlannedChange.AddAcl> added,
+        List<PlannedChange.RemoveAcl> removed,
+        List<PlannedChange.Members> members) {
     private static final String ANY_GROUP = Principals.GROUP + "*";
 
     void addTo(Plan plan) {
@@ -70,7 +73,8 @@ record AccessOrder(
     }
 
     /// A group comes before those whose ALLOW it overrides for one of the users.
-    private static List<PlannedChange.Members> denyingFirst(Plan plan, Set<AclBinding> acls, List<PlannedChange.Members> changes) {
+    private static List<PlannedChange.Members> denyingFirst(
+            Plan plan, Set<AclBinding> acls, List<PlannedChange.Members> changes) {
         Map<String, List<AclBinding>> allows = byPrincipal(acls, ALLOW);
         Map<String, List<AclBinding>> denies = byPrincipal(acls, DENY);
         BiPredicate<PlannedChange.Members, PlannedChange.Members> overrides =
@@ -89,7 +93,10 @@ record AccessOrder(
             if (free.isEmpty()) {
                 plan.reject(
                         left.getFirst().place(),
-                        "the groups " + left.stream().map(PlannedChange.Members::group).toList()
+                        "the groups "
+                                + left.stream()
+                                        .map(PlannedChange.Members::group)
+                                        .toList()
                                 + " deny what the others allow, so a member would have more access for a moment; change their members in separate runs");
                 return changes;
             }

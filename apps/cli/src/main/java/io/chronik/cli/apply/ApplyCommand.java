@@ -185,7 +185,11 @@ public final class ApplyCommand extends AdministratorCommand {
 
     /// Brings the restored topics in line with their entries, in a second plan that needs the same flags as any other.
     private void finishRestored(
-            ClusterClients clients, Plan plan, Map<String, TopicState> topics, TopicOwners owners, List<PlannedChange> done) {
+            ClusterClients clients,
+            Plan plan,
+            Map<String, TopicState> topics,
+            TopicOwners owners,
+            List<PlannedChange> done) {
         Set<String> names = plan.all(PlannedChange.Restore.class).stream()
                 .map(change -> change.topic().topic())
                 .collect(Collectors.toSet());

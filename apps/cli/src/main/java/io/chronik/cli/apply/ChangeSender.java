@@ -147,7 +147,8 @@ final class ChangeSender {
             case PlannedChange.RemoveAcl _ -> {
                 // Only the result of the whole request includes the errors of single ACLs.
                 Future<?> all = admin.deleteAcls(page.stream()
-                                .map(each -> ((PlannedChange.RemoveAcl) each).acl().toFilter())
+                                .map(each ->
+                                        ((PlannedChange.RemoveAcl) each).acl().toFilter())
                                 .toList())
                         .all();
                 yield _ -> AdminResults.await(all);

@@ -89,7 +89,8 @@ record EstimatedCosts(ClusterClients clients, Map<String, TopicState> topics, lo
             values.replaceAll((name, value) ->
                     value.or(() -> Optional.ofNullable(config.get(name)).flatMap(entry -> inherited(entry, ofNode))));
             Map<String, String> after = OwnSettings.after(before, values);
-            for (SettingLoss loss : SettingLoss.between(name -> before.getOrDefault(name, ""), name -> after.getOrDefault(name, "")))
+            for (SettingLoss loss :
+                    SettingLoss.between(name -> before.getOrDefault(name, ""), name -> after.getOrDefault(name, "")))
                 losses.computeIfAbsent(loss, _ -> new ArrayList<>()).add(topic);
         });
         return losses;

@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// @param steps in the order of execution. The changes of one step are of one kind, and safe in any order.
 /// @param access who gains or loses what
 /// @param problems each keeps the whole plan from being applied
-record Plan(List<List<PlannedChange>> steps, List<Risk> risks, List<Cost> access, List<String> notes, List<String> problems) {
+record Plan(
+        List<List<PlannedChange>> steps,
+        List<Risk> risks,
+        List<Cost> access,
+        List<String> notes,
+        List<String> problems) {
     Plan() {
         this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }

@@ -37,8 +37,8 @@ record PlanReport(Output output, Plan plan) {
         List<Access> access = plan.access().stream()
                 .map(cost -> new Access(cost.subject(), cost.kind() == Cost.Kind.ACCESS_GAINED, cost.text()))
                 .toList();
-        Result result =
-                new Result(listed(plan.all(PlannedChange.class)), plan.risks(), access, plan.notes(), errors, listed(done));
+        Result result = new Result(
+                listed(plan.all(PlannedChange.class)), plan.risks(), access, plan.notes(), errors, listed(done));
         String planned = Counted.of(result.changes.size(), "change");
         output.show(result, out -> {
             if (wasSent && errors.isEmpty()) out.println(planned + " applied");

@@ -65,5 +65,6 @@ sealed interface PlannedChange {
 
     record Members(Place place, String group, List<String> users, boolean areAdded) implements PlannedChange {}
 
-    record SetPassword(Place place, UserEntry user, List<ScramMechanism> mechanisms, boolean isNew) implements PlannedChange {}
+    record SetPassword(Place place, UserEntry user, List<ScramMechanism> mechanisms, boolean isNew)
+            implements PlannedChange {}
 }

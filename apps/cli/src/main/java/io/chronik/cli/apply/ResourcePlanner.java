@@ -138,7 +138,8 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
             Map<String, Optional<String>> values =
                     unlisted(quota.place(), "quota " + quota.owner(), own, quota.limits());
             values.putAll(OwnSettings.changes(ConfigResource.Type.UNKNOWN, own, quota.limits()));
-            if (!values.isEmpty()) plan.step(List.of(new PlannedChange.SetQuota(quota.place(), quota.owner(), own, values)));
+            if (!values.isEmpty())
+                plan.step(List.of(new PlannedChange.SetQuota(quota.place(), quota.owner(), own, values)));
         }
     }
 

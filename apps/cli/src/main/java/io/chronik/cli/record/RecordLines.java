@@ -42,7 +42,8 @@ final class RecordLines {
     private final RecordEncoders encoders;
 
     RecordLines(InputStream in, String topic, RecordEncoders encoders) {
-        lines = new LineRecordReader(in, new LineRecordReader.Syntax(LineRecordReader.Lines.TEXT, new byte[0], null, false));
+        lines = new LineRecordReader(
+                in, new LineRecordReader.Syntax(LineRecordReader.Lines.TEXT, new byte[0], null, false));
         this.topic = topic;
         this.encoders = encoders;
     }

@@ -2,8 +2,8 @@ package io.chronik.cli.record;
 
 import io.chronik.admin.group.GroupConfig;
 import io.chronik.admin.share.ShareGroupDetails;
-import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.admin.share.ShareGroupLookup;
+import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.admin.share.ShareOffsets;
 import io.chronik.commands.client.StopSignal;
 import io.chronik.protocol.AdminResults;
@@ -52,7 +52,8 @@ record ShareConsumption(
     /// default that is the start of each partition, as for `consume -g`, unless the group has a setting of its own.
     void prepare(Optional<StartPoint> from) {
         try {
-            ShareGroupLookup.find(admin, group).ifPresentOrElse(known -> warnAboutPosition(known, from), () -> create(from));
+            ShareGroupLookup.find(admin, group)
+                    .ifPresentOrElse(known -> warnAboutPosition(known, from), () -> create(from));
         } catch (Failure e) {
             if (e.getCause() instanceof GroupIdNotFoundException)
                 throw new Failure("group " + group + " exists and is not a share group; choose another name", e);

@@ -1,9 +1,9 @@
 package io.chronik.cli.schema;
 
 import io.chronik.admin.schema.SchemaVersion;
-import io.chronik.admin.schema.migration.ImportStep;
 import io.chronik.admin.schema.migration.Conflict;
 import io.chronik.admin.schema.migration.ImportPlan;
+import io.chronik.admin.schema.migration.ImportStep;
 import io.chronik.commands.output.Output;
 import io.chronik.commands.output.Table;
 import java.io.PrintWriter;

@@ -83,7 +83,8 @@ final class SchemaImportCommand extends RegistryCommand {
     private RegistrySnapshot download() {
         Optional<String> authorization = options.authorization(System.getenv());
         Duration timeout = Duration.ofMillis(connection.timeoutMs());
-        try (HttpRegistryTransport transport = new HttpRegistryTransport(source, authorization, options.trust(), timeout)) {
+        try (HttpRegistryTransport transport =
+                new HttpRegistryTransport(source, authorization, options.trust(), timeout)) {
             try {
                 return RegistrySnapshot.read(new RegistryClient(transport));
             } catch (Failure e) {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class LineRecordReaderTest {
-    private static final LineRecordReader.Syntax VALUES = new LineRecordReader.Syntax(Lines.TEXT, new byte[0], null, false);
+    private static final LineRecordReader.Syntax VALUES =
+            new LineRecordReader.Syntax(Lines.TEXT, new byte[0], null, false);
     private static final LineRecordReader.Syntax RAW = new LineRecordReader.Syntax(Lines.RAW, new byte[0], null, false);
     private static final LineRecordReader.Syntax KEYED =
             new LineRecordReader.Syntax(Lines.TEXT, "::".getBytes(UTF_8), null, true);
@@ -122,7 +123,8 @@ class LineRecordReaderTest {
 
     @Test
     void fixedKeyGoesToEveryRecord() {
-        LineRecordReader.Syntax fixed = new LineRecordReader.Syntax(Lines.TEXT, new byte[0], "k".getBytes(UTF_8), false);
+        LineRecordReader.Syntax fixed =
+                new LineRecordReader.Syntax(Lines.TEXT, new byte[0], "k".getBytes(UTF_8), false);
         assertThat(read("a\nb\n", fixed)).containsExactly("k=a", "k=b");
     }
 

@@ -53,7 +53,8 @@ class SourceConnectionTest {
     @Test
     void aRateLimitedRequestIsRepeatedWithItsCredentialsAndAnEncodedSubject() {
         statuses.add(429);
-        try (HttpRegistryTransport transport = transport(authorization("CHRONIK_IMPORT_PASSWORD", "pw", "--user", "ann"))) {
+        try (HttpRegistryTransport transport =
+                transport(authorization("CHRONIK_IMPORT_PASSWORD", "pw", "--user", "ann"))) {
             RegistryRequest request =
                     RegistryRequest.of("GET", "subjects", "a/b ü+", "..").withParameter("p", "&");
 

@@ -5,8 +5,8 @@ import static io.chronik.http.AccessLevel.READ;
 import io.chronik.admin.share.QueueCounts;
 import io.chronik.admin.share.QueueStatusRequest;
 import io.chronik.admin.share.ShareGroupDetails;
-import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.admin.share.ShareGroupLookup;
+import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.base.Cap;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
@@ -101,7 +101,8 @@ public record ShareGroupRoutes(ClientPool clients) {
         Stream<String> consuming = GROUPS_PER_REQUEST
                 .split(ShareGroupLookup.allNames(admin).toList())
                 .stream()
-                .flatMap(names -> read(call, reader -> reader.offsets(ShareGroupLookup.describe(admin, names))).stream())
+                .flatMap(names ->
+                        read(call, reader -> reader.offsets(ShareGroupLookup.describe(admin, names))).stream())
                 .filter(entry -> entry.id().topic().equals(topic))
                 .map(entry -> entry.id().group())
                 .distinct();

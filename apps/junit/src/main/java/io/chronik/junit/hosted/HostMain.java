@@ -1,8 +1,8 @@
 package io.chronik.junit.hosted;
 
-import io.chronik.junit.bridge.HostedCall;
 import io.chronik.junit.bridge.Directories;
 import io.chronik.junit.bridge.Hosted;
+import io.chronik.junit.bridge.HostedCall;
 import io.chronik.junit.bridge.Reply;
 import java.io.IOException;
 import java.io.ObjectInputStream;

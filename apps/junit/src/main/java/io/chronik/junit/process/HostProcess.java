@@ -1,8 +1,8 @@
 package io.chronik.junit.process;
 
-import io.chronik.junit.bridge.HostedCall;
 import io.chronik.junit.bridge.Directories;
 import io.chronik.junit.bridge.Hosted;
+import io.chronik.junit.bridge.HostedCall;
 import io.chronik.junit.bridge.Reply;
 import java.io.BufferedReader;
 import java.io.IOException;

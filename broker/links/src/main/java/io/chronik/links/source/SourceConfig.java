@@ -76,15 +76,6 @@ public final class SourceConfig {
         return name.equals(BOOTSTRAP) || AcceptedProperties.contains(name);
     }
 
-    /// `properties` with `[hidden]` in place of every value that is secret or might be.
-    public static SortedMap<String, String> redacted(Map<String, String> properties) {
-        SortedMap<String, String> shown = new TreeMap<>();
-        properties.forEach((name, value) -> shown.put(
-                AcceptedProperties.printable(name),
-                name.equals(BOOTSTRAP) || AcceptedProperties.isPublic(name) ? value : HIDDEN));
-        return shown;
-    }
-
     /// Replaces key stores and trust stores (PEM, PKCS12, JKS) with their contents as PEM text, which every node can
     /// use. It reads the files that `properties` name, so only a client may call it, never a node.
     ///

@@ -92,9 +92,6 @@ class SourceConfigTest {
         SourceConfig config = SourceConfig.of(ADDRESS + ", [::1]:9093", plain(ENTRY));
 
         assertThat(config).hasToString("kafka-1:9092,[::1]:9093 (SASL_SSL, PLAIN as alice)");
-        assertThat(SourceConfig.redacted(plain(ENTRY)))
-                .containsEntry("sasl.jaas.config", "[hidden]")
-                .containsEntry("sasl.mechanism", "PLAIN");
         assertThat(SourceErrors.describe(new KafkaException("cannot parse\n" + SECRET), config))
                 .endsWith("cannot parse [hidden]");
     }

@@ -42,7 +42,8 @@ final class RecordLifecycle {
 
     private record PendingLetters(long ticket, DeadLetterRange range) {}
 
-    RecordLifecycle(RunTable table, KeyQueues keys, Journal journal, Totals totals, QueueSettings settings, long jitterSeed) {
+    RecordLifecycle(
+            RunTable table, KeyQueues keys, Journal journal, Totals totals, QueueSettings settings, long jitterSeed) {
         this.table = table;
         this.keys = keys;
         this.journal = journal;

@@ -8,7 +8,8 @@ import java.util.function.Predicate;
 
 /// Ends the waits whose time or turn has come: locks, back-offs, delays, and the wait behind a key. Records that
 /// enter the window this way take its room before unread ones do.
-record Waits(RunTable table, RecordLifecycle lifecycle, Window window, DueIndex dueIndex, KeyQueues keys, Journal journal) {
+record Waits(
+        RunTable table, RecordLifecycle lifecycle, Window window, DueIndex dueIndex, KeyQueues keys, Journal journal) {
     /// Returns how many records have lost their lock.
     long expireLocks(long nowMs) {
         long count = 0;

@@ -1,7 +1,7 @@
 package io.chronik.queues.partition;
 
-import io.chronik.queues.partition.SharePartitionStatus.Stall;
 import io.chronik.queues.partition.Run.State;
+import io.chronik.queues.partition.SharePartitionStatus.Stall;
 import io.chronik.queues.partition.delay.DueIndex;
 import io.chronik.queues.partition.keys.KeyQueues;
 

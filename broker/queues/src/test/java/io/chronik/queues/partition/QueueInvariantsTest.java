@@ -18,7 +18,8 @@ class QueueInvariantsTest {
     private final RunTable table = new RunTable();
     private final KeyQueues keys = new KeyQueues(List.of());
     private final Journal journal = new Journal(StoredState.startingAt(5), table, new DueIndex(List.of()), keys);
-    private final RecordLifecycle lifecycle = new RecordLifecycle(table, keys, journal, new Totals(), new Tuning().settings(), 0);
+    private final RecordLifecycle lifecycle =
+            new RecordLifecycle(table, keys, journal, new Totals(), new Tuning().settings(), 0);
 
     @Test
     void onlyAReadyRecordWhoseKeyAndDueTimeAreKnownIsDelivered() {

@@ -213,7 +213,8 @@ class RedriveObstaclesTest {
 
         fixture.acknowledge(leader, "m", 0, RELEASE);
 
-        assertThat(leader.partition.status(3, fixture.lanes.nowMs()).stall()).isEqualTo(SharePartitionStatus.Stall.BACKING_OFF);
+        assertThat(leader.partition.status(3, fixture.lanes.nowMs()).stall())
+                .isEqualTo(SharePartitionStatus.Stall.BACKING_OFF);
     }
 
     @Test

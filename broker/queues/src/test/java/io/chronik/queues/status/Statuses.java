@@ -24,7 +24,8 @@ final class Statuses {
         return of("workers", id, queue(SharePartitionStatus.Stall.NONE, 0, 0, count));
     }
 
-    private static SharePartitionStatus queue(SharePartitionStatus.Stall stall, long waiting, long unread, long accepted) {
+    private static SharePartitionStatus queue(
+            SharePartitionStatus.Stall stall, long waiting, long unread, long accepted) {
         var totals = new Totals();
         totals.add(Totals.Outcome.ACCEPTED, accepted);
         return new SharePartitionStatus(

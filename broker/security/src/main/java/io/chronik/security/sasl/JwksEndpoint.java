@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reads the key set at `sasl.oauthbearer.jwks.endpoint.url`, from a file or an HTTP server. Redirects are not
-/// followed.
+/// followed. It uses `HttpURLConnection`, because `HttpClient` rejects host names with an underscore, as in Docker.
 final class JwksEndpoint implements JwksCache.Source {
     private static final Logger LOG = LoggerFactory.getLogger(JwksEndpoint.class);
     private static final int MAX_BYTES = 1_048_576;

@@ -1,6 +1,7 @@
 package io.chronik.tiers.collect;
 
 import io.chronik.base.Lane;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.objectstore.ObjectStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,8 +23,7 @@ record Steps(Lane lane) {
 
     /// The message of a failure, without the wrappers that futures add.
     static String describe(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) cause = cause.getCause();
+        Throwable cause = ErrorResponses.causeOf(failure);
         return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     }
 

@@ -1,8 +1,8 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.tiers.format.BlockIndex;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
-import io.chronik.tiers.format.BlockIndex;
 import io.chronik.tiers.upkeep.UpkeepSettings;
 
 /// How a node copies the partitions that it leads.

@@ -2,6 +2,7 @@ package io.chronik.tiers.copy;
 
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.partitions.RemoteParts;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReplicaTiering;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -462,7 +462,8 @@ final class LedPartition {
         run(step, upkeep.start(writer.context()), () -> {}, result -> {
             if (result.isEmpty()) return;
             RemoteLog next = base.withManifest(Optional.of(result.get().address()));
-            transfer = new Transfer.Stored(new UploadedObjects(base, next, result.get().manifest()), false);
+            transfer = new Transfer.Stored(
+                    new UploadedObjects(base, next, result.get().manifest()), false);
         });
     }
 
@@ -503,8 +504,7 @@ final class LedPartition {
     }
 
     private static String describe(Throwable thrown) {
-        Throwable cause =
-                thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        Throwable cause = ErrorResponses.causeOf(thrown);
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 }

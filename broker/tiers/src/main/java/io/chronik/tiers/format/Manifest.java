@@ -36,7 +36,8 @@ public record Manifest(List<Page> pages, List<RemoteSegment> tail, LeaderEpochHi
         tail = List.copyOf(tail);
         long offset = 0;
         for (Page page : pages) {
-            ObjectEnvelope.require(page.segments.size() == pages.getFirst().segments.size(), "its pages differ in size");
+            ObjectEnvelope.require(
+                    page.segments.size() == pages.getFirst().segments.size(), "its pages differ in size");
             requireOrder(offset, page.segments.subList(0, 1));
             offset = page.endOffset();
         }

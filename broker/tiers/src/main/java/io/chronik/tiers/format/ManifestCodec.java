@@ -44,7 +44,8 @@ public final class ManifestCodec {
         int size = TWO_COUNTS + maxBytes(manifest.tail()) + starts.size() * EPOCH_BYTES;
         for (Manifest.Page page : manifest.pages())
             size += maxBytes(page.address().url()) + maxBytes(page.address().key());
-        ByteBuffer out = ObjectEnvelope.MANIFEST.begin(size).putInt(manifest.pages().size());
+        ByteBuffer out =
+                ObjectEnvelope.MANIFEST.begin(size).putInt(manifest.pages().size());
         for (Manifest.Page page : manifest.pages()) {
             writeUrl(out, page.address().url(), url);
             write(out, page.address().key());
@@ -76,7 +77,8 @@ public final class ManifestCodec {
 
     /// `address` is where the bytes were read, with the URL of that store.
     public static Manifest.Page decodePage(byte[] bytes, ObjectAddress address) {
-        return ObjectEnvelope.PAGE.decode(bytes, address, in -> new Manifest.Page(address, readSegments(in, address.url())));
+        return ObjectEnvelope.PAGE.decode(
+                bytes, address, in -> new Manifest.Page(address, readSegments(in, address.url())));
     }
 
     private static List<Location> locations(List<RemoteSegment> segments) {

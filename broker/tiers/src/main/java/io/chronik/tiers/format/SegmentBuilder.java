@@ -98,10 +98,8 @@ public final class SegmentBuilder {
         endBlock();
         BlockIndex index = new BlockIndex(blocks, aborts);
         byte[] indexBytes = index.encode();
-        long maxTimestamp = blocks.stream()
-                .mapToLong(BlockIndex.Block::maxTimestamp)
-                .max()
-                .orElseThrow();
+        long maxTimestamp =
+                blocks.stream().mapToLong(BlockIndex.Block::maxTimestamp).max().orElseThrow();
         RemoteSegment segment = new RemoteSegment(
                 location,
                 baseOffset,
@@ -155,8 +153,7 @@ public final class SegmentBuilder {
         long firstOffset = ended == null ? RemoteSegment.NONE : ended.firstOffset();
         EndMarker.Began began = written.began();
         if (began != null) firstOffset = Math.min(firstOffset, began.firstOffset());
-        if (firstOffset < written.offset())
-            aborts.add(new BlockIndex.Abort(producerId, firstOffset, written.offset()));
+        if (firstOffset < written.offset()) aborts.add(new BlockIndex.Abort(producerId, firstOffset, written.offset()));
     }
 
     private void endBlock() {

@@ -46,8 +46,7 @@ public final class SegmentContent implements Content {
     }
 
     private final class Blocks extends InputStream {
-        private final Iterator<BlockIndex.Block> blocks =
-                built.index().blocks().iterator();
+        private final Iterator<BlockIndex.Block> blocks = built.index().blocks().iterator();
         private final int maxBlockBytes = built.index().blocks().stream()
                 .mapToInt(BlockIndex.Block::sizeBytes)
                 .max()

@@ -88,8 +88,8 @@ final class BlockMemory {
         block.protectedUntilMs = nowMs + settings.protectMs();
         unread.add(block);
         loadedBytes += costOf(block);
-        while (!spares.isEmpty()
-                && loadedBytes + (long) spares.size() * BlockIndex.BLOCK_BYTES > settings.cacheBytes()) spares.pop();
+        while (!spares.isEmpty() && loadedBytes + (long) spares.size() * BlockIndex.BLOCK_BYTES > settings.cacheBytes())
+            spares.pop();
     }
 
     /// A reader has arrived at `block`, which may still be loading.

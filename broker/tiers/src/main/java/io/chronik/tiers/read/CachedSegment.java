@@ -1,7 +1,7 @@
 package io.chronik.tiers.read;
 
-import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.BlockIndex;
+import io.chronik.tiers.format.RemoteSegment;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;

@@ -69,8 +69,9 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
         try (RegistryConnection connection = new RegistryConnection(client.clientProperties(Impersonation.OF_NODE))) {
             RegistryClient registry = new RegistryClient(connection::send);
             RegistrySnapshot existing = RegistrySnapshot.read(registry);
-            SchemaRestorePlanner.Plan plan =
-                    new SchemaRestorePlanner(topic, backup, existing, SchemaValidationCheck.allowsBaseName(image)).plan();
+            SchemaRestorePlanner.Plan plan = new SchemaRestorePlanner(
+                            topic, backup, existing, SchemaValidationCheck.allowsBaseName(image))
+                    .plan();
             ImportPlan result = dryRun ? plan.imports() : Importer.apply(plan.imports(), registry, existing);
             if (!result.conflicts().isEmpty())
                 throw new Failure(result.conflicts().getFirst().subject() + ": "

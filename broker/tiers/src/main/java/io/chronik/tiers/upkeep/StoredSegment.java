@@ -2,8 +2,8 @@ package io.chronik.tiers.upkeep;
 
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
-import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.BlockIndex;
+import io.chronik.tiers.format.RemoteSegment;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -34,9 +34,7 @@ class ObjectCodecsTest {
             Samples.extended(Samples.extended(Manifest.EMPTY, Samples.ELSEWHERE, 3, 2), Samples.HERE, 2, 2);
 
     private static final BlockIndex INDEX = new BlockIndex(
-            List.of(
-                    new BlockIndex.Block(0, 100, 10, 14, 900, -5),
-                    new BlockIndex.Block(100, 200, 14, 20, 1_001, 6)),
+            List.of(new BlockIndex.Block(0, 100, 10, 14, 900, -5), new BlockIndex.Block(100, 200, 14, 20, 1_001, 6)),
             List.of(new BlockIndex.Abort(7, 1, 15)));
 
     record Form(String name, Object value, Supplier<byte[]> encoder, Function<byte[], Object> decoder) {

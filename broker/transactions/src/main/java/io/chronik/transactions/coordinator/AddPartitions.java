@@ -13,7 +13,8 @@ record AddPartitions(ProducerAndEpoch producer, Set<TopicPartition> partitions, 
     public TransactionDecision<Boolean> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
         if (known == null) throw Errors.INVALID_PRODUCER_ID_MAPPING.exception();
         // Its next id is known to it already.
-        if (known.isEnding() && known.nextProducerId() == producer.producerId()) return new TransactionDecision.Wait<>();
+        if (known.isEnding() && known.nextProducerId() == producer.producerId())
+            return new TransactionDecision.Wait<>();
         check(known, producer);
         if (known.isEnding()) return new TransactionDecision.Wait<>();
         boolean hasAll = known.status() == Transaction.Status.ONGOING

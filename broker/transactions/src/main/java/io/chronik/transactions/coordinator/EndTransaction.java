@@ -45,7 +45,8 @@ record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
             return again(known);
         }
         // The producer already uses its next id; the switch completes with the markers.
-        if (known.isEnding() && known.nextProducerId() == producer.producerId()) return new TransactionDecision.Wait<>();
+        if (known.isEnding() && known.nextProducerId() == producer.producerId())
+            return new TransactionDecision.Wait<>();
         AddPartitions.check(known, producer);
         if (known.isEnding()) return new TransactionDecision.Wait<>();
         if (commit && known.status() != Transaction.Status.ONGOING) throw Errors.INVALID_TXN_STATE.exception();
@@ -75,7 +76,9 @@ record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
         if (known.status() == Transaction.Status.EMPTY || known.commits() != commit) {
             throw Errors.INVALID_TXN_STATE.exception();
         }
-        return known.isEnding() ? new TransactionDecision.Wait<>() : new TransactionDecision.Answer<>(ProducerAndEpoch.of(known));
+        return known.isEnding()
+                ? new TransactionDecision.Wait<>()
+                : new TransactionDecision.Answer<>(ProducerAndEpoch.of(known));
     }
 
     private static TransactionDecision<ProducerAndEpoch> changeTo(Transaction next) {

@@ -37,7 +37,8 @@ record InitProducer(int timeoutMs, @Nullable ProducerAndEpoch expected, short ve
         short last = RecordBatch.NO_PRODUCER_EPOCH;
         if (expected != null) {
             // It asks again for what it was given: its answer was lost.
-            if (expected.epoch() == known.lastEpoch()) return new TransactionDecision.Answer<>(ProducerAndEpoch.of(known));
+            if (expected.epoch() == known.lastEpoch())
+                return new TransactionDecision.Answer<>(ProducerAndEpoch.of(known));
             if (expected.epoch() != known.epoch()) throw Errors.PRODUCER_FENCED.exception();
             last = expected.epoch();
         }

@@ -28,7 +28,8 @@ class LastEpochTest {
         EndTransaction commit = new EndTransaction(LAST, true, RAISING);
 
         // When
-        assertThat(commit.decide(open, RecordBatch.NO_PRODUCER_ID, NOW)).isInstanceOf(TransactionDecision.NeedsProducerId.class);
+        assertThat(commit.decide(open, RecordBatch.NO_PRODUCER_ID, NOW))
+                .isInstanceOf(TransactionDecision.NeedsProducerId.class);
         TransactionDecision.Change<ProducerAndEpoch> ending = changed(commit, open);
 
         // Then
@@ -61,7 +62,8 @@ class LastEpochTest {
         // Then
         assertThat(decided(new AddPartitions(NEXT, DecisionTable.WRITTEN, RAISING), ending))
                 .isInstanceOf(TransactionDecision.Wait.class);
-        assertThat(decided(new EndTransaction(NEXT, false, RAISING), ending)).isInstanceOf(TransactionDecision.Wait.class);
+        assertThat(decided(new EndTransaction(NEXT, false, RAISING), ending))
+                .isInstanceOf(TransactionDecision.Wait.class);
     }
 
     @Test
@@ -143,7 +145,8 @@ class LastEpochTest {
         return question.decide(known, NEXT_ID, NOW);
     }
 
-    private static <T> TransactionDecision.Change<T> changed(TransactionRequest<T> question, @Nullable Transaction known) {
+    private static <T> TransactionDecision.Change<T> changed(
+            TransactionRequest<T> question, @Nullable Transaction known) {
         return (TransactionDecision.Change<T>) decided(question, known);
     }
 

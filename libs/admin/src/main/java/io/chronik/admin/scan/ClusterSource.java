@@ -178,8 +178,8 @@ public final class ClusterSource implements TopicSource {
         if (firstMs > lastMs) return List.of();
         Stream<PartitionRange> narrowed = ranges.stream().filter(range -> !range.isEmpty());
         if (firstMs > 0) {
-            var firsts =
-                    offsets(topic, ranges.stream().map(PartitionRange::partition).toList(), firstMs);
+            var firsts = offsets(
+                    topic, ranges.stream().map(PartitionRange::partition).toList(), firstMs);
             narrowed = narrowed.map(range -> {
                 long first = requireNonNull(firsts.get(range.partition()));
                 return range.from(first < 0 ? range.end() : first);
@@ -240,7 +240,8 @@ public final class ClusterSource implements TopicSource {
                                 .batches()));
     }
 
-    private PartitionSource.Chunk fetch(ScannedTopic topic, PartitionRange range, int maxBytes, IsolationLevel isolation) {
+    private PartitionSource.Chunk fetch(
+            ScannedTopic topic, PartitionRange range, int maxBytes, IsolationLevel isolation) {
         return retries.run(
                 topic.name() + "-" + range.partition(),
                 () -> leaders.using(topic, () -> fetchOnce(topic, range, maxBytes, isolation)));

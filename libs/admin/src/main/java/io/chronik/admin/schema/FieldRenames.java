@@ -24,11 +24,6 @@ public record FieldRenames(List<Version> versions) {
     /// @param renames see [FormChange#renames]
     public record Version(String event, Set<String> ids, DataType type, Map<List<String>, String> renames) {}
 
-    /// Whether a schema is known, so that a path without a [#find] result names no field of it.
-    public boolean hasSchemas() {
-        return !versions.isEmpty();
-    }
-
     /// The present form of a path with dots, or the path itself if it names no renamed field.
     public String present(String path) {
         return findDotted(path).orElse(path);

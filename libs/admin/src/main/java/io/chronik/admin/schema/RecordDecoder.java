@@ -92,13 +92,6 @@ public final class RecordDecoder {
         return decode(topic, part, header, data, (envelope, found) -> typed(topic, part, envelope, found));
     }
 
-    /// Whether records that were read on this basis still have the same typed form. It asks the registry.
-    ///
-    /// @throws Failure if the registry does not respond
-    public boolean isCurrent(LaterVersions.Basis basis) {
-        return LaterVersions.isCurrent(client, basis);
-    }
-
     /// Whether records of the topic that relied on these lookups would still be decoded as they were. It asks the
     /// registry. If not, the cache is emptied, so that they are decoded by the new answers from now on.
     ///

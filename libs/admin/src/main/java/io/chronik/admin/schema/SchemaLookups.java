@@ -47,12 +47,6 @@ public final class SchemaLookups {
                 .toList();
     }
 
-    /// Whether a question has had two answers, so that some of the records are outdated whatever the registry says.
-    public boolean isContradictory() {
-        List<SchemaLookup> all = List.copyOf(lookups);
-        return all.stream().map(SchemaLookup::question).distinct().count() < all.size();
-    }
-
     /// Whether the registry would give the same answers now. It asks about each id and version once.
     ///
     /// @throws Failure if the registry does not respond

@@ -3,8 +3,8 @@ package io.chronik.admin.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -95,7 +95,8 @@ class BatchPiecesTest {
     }
 
     private static CommittedRecords cursor(MemoryRecords batch, long start, long end) {
-        return new CommittedRecords("t", new PartitionRange(0, start, end), new PartitionSource.Chunk(batch, List.of(), 0));
+        return new CommittedRecords(
+                "t", new PartitionRange(0, start, end), new PartitionSource.Chunk(batch, List.of(), 0));
     }
 
     private static List<Long> offsets(CommittedRecords cursor) {

@@ -137,9 +137,9 @@ public final class Lanes implements AutoCloseable {
         schedule(aligned(pauseMs), () -> background.execute(() -> runThen(task, () -> every(pauseMs, task))));
     }
 
-    /// Like [#every], for a task that can take minutes. Each run has a new thread, and is left out unless it `hasWork`.
-    /// A change of `pauseMs` applies within five seconds. Neither supplier may block. Returns what makes the next run
-    /// begin at once.
+    /// Like [#every], for a task that can take minutes. Each run has a new thread, and runs only if it `hasWork`.
+    /// A change of `pauseMs` applies within five seconds. Neither supplier may block.
+    /// Returns what makes the next run begin at once.
     public Runnable everyOnOwnThread(String name, LongSupplier pauseMs, BooleanSupplier hasWork, Runnable task) {
         LongTask repeated = new LongTask(this, named("chronik-" + name + "-"), pauseMs, hasWork, task);
         repeated.pause(0);

@@ -5,8 +5,8 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.StoreUrl;
-import io.chronik.objectstore.request.StoreRequest;
 import io.chronik.objectstore.request.Requests;
+import io.chronik.objectstore.request.StoreRequest;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

@@ -53,7 +53,8 @@ public record SettingLoss(Kind kind, String setting, long limit) {
                         List.of(TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, TopicConfig.DELETE_RETENTION_MS_CONFIG))
                     if (limit(after, name) < limit(before, name)) losses.add(new SettingLoss(Kind.COMPACTION, name, 0));
         }
-        if (has(before, TIERED, "true") && !has(after, TIERED, "true")) losses.add(new SettingLoss(Kind.REMOTE, TIERED, 0));
+        if (has(before, TIERED, "true") && !has(after, TIERED, "true"))
+            losses.add(new SettingLoss(Kind.REMOTE, TIERED, 0));
         // A table outlasts its setting, so this does not depend on whether it is enabled now.
         if (limit(after, TABLE_RETENTION) < limit(before, TABLE_RETENTION))
             losses.add(new SettingLoss(Kind.TABLE_ROWS, TABLE_RETENTION, limit(after, TABLE_RETENTION)));

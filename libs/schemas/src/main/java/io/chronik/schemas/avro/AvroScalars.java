@@ -129,7 +129,8 @@ final class AvroScalars {
 
     static byte[] latin1(String text) throws AvroMismatch {
         if (text.chars().anyMatch(c -> c > 0xff)) {
-            throw new AvroMismatch("bytes are written as a string of the characters U+0000 to U+00FF, one for each byte");
+            throw new AvroMismatch(
+                    "bytes are written as a string of the characters U+0000 to U+00FF, one for each byte");
         }
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -154,6 +155,7 @@ final class AvroScalars {
     }
 
     static AvroMismatch outOfRange(AvroType type) {
-        return new AvroMismatch("the value is out of the range of " + type.kind().getName());
+        return new AvroMismatch(
+                "the value is out of the range of " + type.kind().getName());
     }
 }

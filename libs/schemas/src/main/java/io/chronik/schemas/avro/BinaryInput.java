@@ -107,7 +107,8 @@ final class BinaryInput {
     /// Checks the item count of a block of an array or map, whose items follow.
     void expectItems(long count, boolean itemsAreEmpty) throws AvroMismatch {
         if (count < 0 || (!itemsAreEmpty && count > end - position)) {
-            throw new AvroMismatch("an item count exceeds the " + (end - position) + " bytes that are left of the payload");
+            throw new AvroMismatch(
+                    "an item count exceeds the " + (end - position) + " bytes that are left of the payload");
         }
         if (itemsAreEmpty) {
             if (count > MAX_EMPTY_ITEMS - emptyItems) {

@@ -75,7 +75,8 @@ record TimeForm(Kind kind, int fractionDigits) implements LogicalForm {
         } catch (DateTimeException e) {
             throw kind.expected();
         } catch (ArithmeticException e) {
-            throw new AvroMismatch("the time is out of range, or has more than " + fractionDigits + " fractional digits");
+            throw new AvroMismatch(
+                    "the time is out of range, or has more than " + fractionDigits + " fractional digits");
         }
     }
 

@@ -8,21 +8,25 @@ import io.chronik.tls.InvalidKeysException;
 import io.chronik.tls.JdkTls;
 import io.chronik.tls.Pem;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/// One HTTP or HTTPS request, bounded in time and size, for callers that are too rare to keep a client and its thread.
-/// It uses the JVM's proxy, and follows no redirect.
+/// Sends HTTP or HTTPS requests whose time is bounded, including that of the response's body. The methods block.
 public final class HttpCall {
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
@@ -37,29 +41,40 @@ public final class HttpCall {
         }
     }
 
-    /// Blocks. Without `authorities`, it trusts those of the JVM.
-    ///
-    /// @throws IOException with a reason for people; an `SSLException` if TLS has failed
+    /// Sends one request with a client of its own, for callers that are too rare to keep one and its thread. It uses
+    /// the JVM's proxy, and follows no redirect. Without `authorities`, it trusts those of the JVM.
     public static HttpResponse<String> send(HttpRequest request, List<X509Certificate> authorities, Duration timeout)
             throws IOException {
         HttpClient client = client(authorities);
-        var body = HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(UTF_8), MAX_RESPONSE_BYTES);
+        try {
+            return send(
+                    client, request, BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), MAX_RESPONSE_BYTES), timeout);
+        } finally {
+            client.shutdownNow();
+        }
+    }
+
+    /// @throws IOException with a reason for people. It is an `HttpTimeoutException`, an `SSLException`, a
+    ///     `ConnectException` or an `InterruptedIOException` if that is the cause.
+    public static <T> HttpResponse<T> send(
+            HttpClient client, HttpRequest request, BodyHandler<T> body, Duration timeout) throws IOException {
+        Future<HttpResponse<T>> response = client.sendAsync(request, body);
         try {
             // A request's own timeout would not cover the body.
-            return client.sendAsync(request, body).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw new IOException("no response within " + timeout.toMillis() + " ms", e);
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
+            throw new HttpTimeoutException("no response within " + timeout.toMillis() + " ms");
         } catch (ExecutionException e) {
             throw switch (requireNonNullElse(e.getCause(), e)) {
                 case SSLException tls -> new SSLException("TLS failed: " + tls.getMessage(), e);
-                case ConnectException _ -> new IOException("cannot connect", e);
+                case ConnectException _ -> new ConnectException("cannot connect");
                 case Throwable other -> new IOException(requireNonNullElse(other.getMessage(), other.toString()), e);
             };
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            throw new InterruptedIOException("interrupted");
         } finally {
-            client.shutdownNow();
+            response.cancel(true);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.chronik.api.extension;
 
+import io.chronik.net.response.ErrorResponses;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.protocol.extension.MalformedMessage;
-import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -32,8 +32,7 @@ public final class ExtensionErrors {
 
     /// Any failure other than an `ApiException` is a bug. It is logged, and its message stays on the node.
     public static DescribeClusterResponseData responseOf(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = ErrorResponses.causeOf(failure);
         if (!(cause instanceof ApiException)) {
             LOG.atError().setCause(cause).log("a request failed unexpectedly");
             return new DescribeClusterResponseData().setErrorCode(Errors.UNKNOWN_SERVER_ERROR.code());

@@ -90,8 +90,8 @@ public final class Apis implements RequestHandler {
         }
 
         /// The APIs for the time before the node has joined a cluster. It already advertises every API of the internal
-        /// listener, because peers send ApiVersions only once per connection. A request without a handler closes the
-        /// connection.
+        /// listener, because peers send ApiVersions only once per connection. A request without a handler
+        /// closes the connection.
         public Apis buildStarting(ApiVersionsHandler.Identity identity) {
             ApiHandler tooEarly = request -> request.close("this node is starting");
             for (ApiKeys api : NODES_ONLY) handlers.putIfAbsent(api, tooEarly);

@@ -66,7 +66,8 @@ class StalledControllerTest {
 
     private ControllerSession serving() {
         var clock = LoadAwareClock.realTime();
-        var node = new RegistrationSettings(1, "c", new Uuid(1, 1), new Uuid(2, 2), List.of(), null, 0, -1, 250, SESSION_MS);
+        var node = new RegistrationSettings(
+                1, "c", new Uuid(1, 1), new Uuid(2, 2), List.of(), null, 0, -1, 250, SESSION_MS);
         var started = new ControllerSession(
                 node,
                 time.lane(),

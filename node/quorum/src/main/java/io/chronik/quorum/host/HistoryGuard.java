@@ -2,7 +2,6 @@ package io.chronik.quorum.host;
 
 import io.chronik.base.Tags;
 import io.chronik.net.peer.TaggedFields;
-import io.chronik.quorum.MetadataLog;
 import io.chronik.quorum.NodeIdentity;
 import io.chronik.quorum.directory.CommitMark;
 import io.chronik.quorum.directory.UnusableDataDirectory;
@@ -12,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -23,7 +21,7 @@ import org.apache.kafka.raft.RaftUtil;
 
 /// Keeps a node from following a leader with another history. Each fetch carries the node's [CommitMark], and a leader
 /// whose [CommittedEpochs] contradict it sends neither entries nor a snapshot. Thread-safe.
-final class HistoryGuard implements RaftTransport {
+final class HistoryGuard implements RaftTransport.Decorator {
     private final RaftTransport transport;
     private final Supplier<Optional<CommitMark>> mark;
     private volatile boolean isRejected;
@@ -76,22 +74,7 @@ final class HistoryGuard implements RaftTransport {
     }
 
     @Override
-    public void watch(MetadataLog log) {
-        transport.watch(log);
-    }
-
-    @Override
-    public int newCorrelationId() {
-        return transport.newCorrelationId();
-    }
-
-    @Override
-    public ListenerName listenerName() {
-        return transport.listenerName();
-    }
-
-    @Override
-    public void close() {
-        transport.close();
+    public RaftTransport transport() {
+        return transport;
     }
 }

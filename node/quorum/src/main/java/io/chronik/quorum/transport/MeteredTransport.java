@@ -1,14 +1,12 @@
 package io.chronik.quorum.transport;
 
-import io.chronik.quorum.MetadataLog;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 
 /// Reports the quorum's requests and their responses to a meter.
-public record MeteredTransport(RaftTransport transport, Meter meter) implements RaftTransport {
+public record MeteredTransport(RaftTransport transport, Meter meter) implements RaftTransport.Decorator {
 
     /// Called on any thread.
     public interface Meter {
@@ -24,25 +22,5 @@ public record MeteredTransport(RaftTransport transport, Meter meter) implements 
             meter.onResponse(answer.data());
             return answer;
         });
-    }
-
-    @Override
-    public void watch(MetadataLog log) {
-        transport.watch(log);
-    }
-
-    @Override
-    public int newCorrelationId() {
-        return transport.newCorrelationId();
-    }
-
-    @Override
-    public ListenerName listenerName() {
-        return transport.listenerName();
-    }
-
-    @Override
-    public void close() {
-        transport.close();
     }
 }

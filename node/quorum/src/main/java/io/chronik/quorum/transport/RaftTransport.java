@@ -1,6 +1,7 @@
 package io.chronik.quorum.transport;
 
 import io.chronik.quorum.MetadataLog;
+import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.raft.NetworkChannel;
 
 /// Carries Raft's requests to other nodes.
@@ -10,4 +11,29 @@ public interface RaftTransport extends NetworkChannel {
 
     @Override
     void close();
+
+    /// Passes everything but requests on to another transport.
+    interface Decorator extends RaftTransport {
+        RaftTransport transport();
+
+        @Override
+        default void watch(MetadataLog log) {
+            transport().watch(log);
+        }
+
+        @Override
+        default int newCorrelationId() {
+            return transport().newCorrelationId();
+        }
+
+        @Override
+        default ListenerName listenerName() {
+            return transport().listenerName();
+        }
+
+        @Override
+        default void close() {
+            transport().close();
+        }
+    }
 }

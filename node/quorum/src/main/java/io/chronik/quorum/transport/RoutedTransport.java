@@ -1,7 +1,6 @@
 package io.chronik.quorum.transport;
 
 import io.chronik.host.config.HostPort;
-import io.chronik.quorum.MetadataLog;
 import io.chronik.quorum.address.AddressAnnouncements;
 import io.chronik.quorum.address.AddressBook;
 import io.chronik.quorum.address.NodeAddress;
@@ -16,7 +15,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.VoteResponseData;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -26,7 +24,7 @@ import org.apache.kafka.raft.RaftUtil;
 
 /// Sends Raft's requests to the addresses that the [AddressBook] chooses, and records the outcome of the last
 /// request to each node. Thread-safe.
-public final class RoutedTransport implements RaftTransport {
+public final class RoutedTransport implements RaftTransport.Decorator {
     private final RaftTransport transport;
     private final AddressBook addresses;
     private final ElectionFloor floor;
@@ -123,22 +121,7 @@ public final class RoutedTransport implements RaftTransport {
     }
 
     @Override
-    public void watch(MetadataLog log) {
-        transport.watch(log);
-    }
-
-    @Override
-    public int newCorrelationId() {
-        return transport.newCorrelationId();
-    }
-
-    @Override
-    public ListenerName listenerName() {
-        return transport.listenerName();
-    }
-
-    @Override
-    public void close() {
-        transport.close();
+    public RaftTransport transport() {
+        return transport;
     }
 }

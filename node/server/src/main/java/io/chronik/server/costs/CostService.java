@@ -156,7 +156,8 @@ public record CostService(ClusterContext cluster, NodeTrash trash) implements Ex
         PeerCall.Responses<Survey.Response> asked =
                 call(survey.patienceMs(), onlyDeletes ? 1 : 0).sendToAll(cluster, survey, this::local);
         Collection<Survey.Response> responses = asked.byNode().values();
-        List<Cost> costs = new SurveyCosts(change.before(), named, responses, undo.join(), permissions).costs(questions);
+        List<Cost> costs =
+                new SurveyCosts(change.before(), named, responses, undo.join(), permissions).costs(questions);
         undo.join().doubt().ifPresent(doubt -> costs.add(new Cost(Cost.Kind.DOUBT, "", doubt)));
         boolean hasAllUsers = responses.stream().allMatch(Survey.Response::hasAllUsers);
         // A fenced node has no clients, and coordinates no groups.

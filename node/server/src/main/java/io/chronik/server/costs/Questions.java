@@ -9,8 +9,8 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.partitions.holds.Holds;
 import io.chronik.protocol.cost.Cost;
-import io.chronik.protocol.cost.SettingLoss;
 import io.chronik.protocol.cost.Proposal;
+import io.chronik.protocol.cost.SettingLoss;
 import io.chronik.server.feature.CostSource.Proposed;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,7 +95,8 @@ record Questions(Proposed change, IntFunction<Optional<Map<String, String>>> def
             after.putAll(settings.set());
             settings.reset().forEach(after::remove);
             for (SettingLoss loss : largest(
-                    topic.partitions(), node -> SettingLoss.between(settings(topic.configs(), node), settings(after, node))))
+                    topic.partitions(),
+                    node -> SettingLoss.between(settings(topic.configs(), node), settings(after, node))))
                 costs.add(loss.cost(topic.name(), Cost.UNCOUNTED, Cost.UNCOUNTED));
         }
         return costs;
@@ -120,7 +121,8 @@ record Questions(Proposed change, IntFunction<Optional<Map<String, String>>> def
     }
 
     /// Each replica applies the settings of its own node. Of the losses of one kind, the largest counts.
-    private Collection<SettingLoss> largest(List<PartitionImage> partitions, Function<Node, List<SettingLoss>> lossesAt) {
+    private Collection<SettingLoss> largest(
+            List<PartitionImage> partitions, Function<Node, List<SettingLoss>> lossesAt) {
         Map<List<Object>, SettingLoss> largest = new LinkedHashMap<>();
         for (Node node : nodesOf(partitions))
             for (SettingLoss loss : lossesAt.apply(node))

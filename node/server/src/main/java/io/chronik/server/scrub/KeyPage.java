@@ -1,6 +1,7 @@
 package io.chronik.server.scrub;
 
 import io.chronik.base.Cap;
+import io.chronik.base.Digests;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.RecordCursor;
 import io.chronik.log.checkpoint.CompactionLevel;
@@ -12,7 +13,6 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -72,7 +72,7 @@ record KeyPage(Offsets offsets, long nextOffset, int readBytes, List<Key> keys) 
         ahead.addAll(aborted);
         Set<Long> aborting = new HashSet<>();
         List<Key> keys = new ArrayList<>();
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         for (int at = 0; at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
             while (!ahead.isEmpty() && ahead.peek().firstOffset() <= BatchHeader.lastOffset(batches, at))
                 aborting.add(ahead.remove().producerId());
@@ -94,14 +94,6 @@ record KeyPage(Offsets offsets, long nextOffset, int readBytes, List<Key> keys) 
                 long offset = BatchHeader.baseOffset(batches, at) + record.offsetDelta();
                 if (record.hasKey() && offset >= fromOffset) keys.add(new Key(offset, hash, !record.hasValue()));
             }
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException everyJdkHasIt) {
-            throw new IllegalStateException(everyJdkHasIt);
         }
     }
 

@@ -97,7 +97,8 @@ public final class CachedTable {
                 .sorted(Comparator.comparingLong(
                         file -> file.rows().spans().getFirst().range().start()))
                 .toList();
-        cached = new CachedVersion(job.version().state(), PartitionRange.without(listed.ranges(), inexact), oldestFirst);
+        cached =
+                new CachedVersion(job.version().state(), PartitionRange.without(listed.ranges(), inexact), oldestFirst);
         lastJob = job;
     }
 

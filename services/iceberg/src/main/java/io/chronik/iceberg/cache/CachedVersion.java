@@ -50,8 +50,8 @@ record CachedVersion(TableState state, List<PartitionRange> ranges, List<LocalFi
         List<PartitionRange> valid = common(common(ranges, exactRanges(state, origin, logs)), wanted);
         Map<Integer, List<PartitionRange>> byPartition =
                 valid.stream().collect(Collectors.groupingBy(PartitionRange::partition));
-        Map<PartitionRange, Double> records =
-                new TreeMap<>(Comparator.comparingInt(PartitionRange::partition).thenComparingLong(PartitionRange::start));
+        Map<PartitionRange, Double> records = new TreeMap<>(
+                Comparator.comparingInt(PartitionRange::partition).thenComparingLong(PartitionRange::start));
         List<IcebergFiles.CachedFile> needed = new ArrayList<>();
         Set<IcebergUse.WriterSchema> schemas = new HashSet<>();
         for (LocalFile local : files) {
@@ -59,7 +59,8 @@ record CachedVersion(TableState state, List<PartitionRange> ranges, List<LocalFi
             long validOffsets = 0;
             for (IcebergFiles.CoveredRange span : local.rows().spans()) {
                 allOffsets += length(span.range());
-                for (PartitionRange range : byPartition.getOrDefault(span.range().partition(), List.of())) {
+                for (PartitionRange range :
+                        byPartition.getOrDefault(span.range().partition(), List.of())) {
                     long shared = length(span.range().from(range.start()).before(range.end()));
                     validOffsets += shared;
                     records.merge(

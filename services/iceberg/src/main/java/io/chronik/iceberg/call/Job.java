@@ -2,9 +2,9 @@ package io.chronik.iceberg.call;
 
 import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
-import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.Progress;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.iceberg.state.TableState;
@@ -25,7 +25,8 @@ public sealed interface Job {
     /// Chooses the newest data files of a version that have rows in `ranges`, up to `maxBytes`.
     ///
     /// @param ranges at most one for each partition
-    record ListFiles(TableKeys keys, ScannedTopic topic, TableVersion version, List<PartitionRange> ranges, long maxBytes)
+    record ListFiles(
+            TableKeys keys, ScannedTopic topic, TableVersion version, List<PartitionRange> ranges, long maxBytes)
             implements Job {}
 
     /// Finds whether the log has the last record of a position, within `range`.
@@ -63,7 +64,8 @@ public sealed interface Job {
 
     /// @param start where the files begin, which is before the table's progress if it reads records again
     /// @param mayConvert whether the first step of a new conversion is part of the same commit
-    record Append(List<PartitionFile> files, Progress start, Progress progress, RowDecoding decoding, boolean mayConvert)
+    record Append(
+            List<PartitionFile> files, Progress start, Progress progress, RowDecoding decoding, boolean mayConvert)
             implements Action {}
 
     /// Does one step of a conversion, and completes it after the last.

@@ -1,15 +1,15 @@
 package io.chronik.iceberg.commit;
 
+import io.chronik.base.Backoff;
 import io.chronik.iceberg.state.TableSettings;
 
 /// Decides when a table's next round starts. Times are of a monotonic clock. Not thread-safe.
 public final class CommitSchedule {
-    private static final long FIRST_RETRY_MS = 250;
-    private static final long MAX_RETRY_MS = 10_000;
+    private static final Backoff RETRIES = new Backoff(250, 10_000);
 
     private long recordsDueMs = Long.MIN_VALUE;
     private long idleDueMs = Long.MIN_VALUE;
-    private long retryMs = FIRST_RETRY_MS;
+    private long retryMs;
 
     public boolean isDue(boolean hasRecords, long nowMs) {
         return nowMs >= (hasRecords ? recordsDueMs : idleDueMs);
@@ -29,14 +29,14 @@ public final class CommitSchedule {
     }
 
     private void onSuccess(long nextRecordsMs, long nextIdleMs) {
-        retryMs = FIRST_RETRY_MS;
+        retryMs = 0;
         recordsDueMs = nextRecordsMs;
         idleDueMs = nextIdleMs;
     }
 
     public void onFailure(long nowMs) {
+        retryMs = RETRIES.after(retryMs);
         recordsDueMs = nowMs + retryMs;
         idleDueMs = recordsDueMs;
-        retryMs = Math.min(2 * retryMs, MAX_RETRY_MS);
     }
 }

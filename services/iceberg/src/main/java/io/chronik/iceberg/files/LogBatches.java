@@ -1,7 +1,7 @@
 package io.chronik.iceberg.files;
 
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.base.Cap;

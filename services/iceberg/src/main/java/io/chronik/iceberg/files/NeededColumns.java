@@ -8,10 +8,10 @@ import io.chronik.iceberg.columns.FollowedRenames;
 import io.chronik.iceberg.columns.Renaming;
 import io.chronik.iceberg.columns.StoredKeys;
 import io.chronik.iceberg.columns.TypeChanges;
-import io.chronik.iceberg.state.TableConversion;
-import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.KeyMeanings;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.SchemaMeanings;
+import io.chronik.iceberg.state.TableConversion;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.FormChange;
 import io.chronik.sql.table.columns.ValueSchema;
@@ -119,7 +119,10 @@ public record NeededColumns(Workspace workspace, Write write, RowDecoding known,
             declared.forEach(evolution::declare);
             LogBatches batches =
                     new LogBatches(workspace.source(), write, isSample ? SAMPLE_BYTES : Long.MAX_VALUE, () -> false);
-            new RowDecoder(batches, new RowRules(columns, write.needsKeys(), false), new DecodingFindings(schemas, evolution))
+            new RowDecoder(
+                            batches,
+                            new RowRules(columns, write.needsKeys(), false),
+                            new DecodingFindings(schemas, evolution))
                     .survey();
             if (!isSample) batches.requireNoProblem();
             Columns needed = evolution.redeclared(isComplete && pass == 0);

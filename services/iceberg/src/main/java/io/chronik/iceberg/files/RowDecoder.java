@@ -2,8 +2,8 @@ package io.chronik.iceberg.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.base.Cap;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Field;
@@ -16,10 +16,10 @@ import io.chronik.sql.table.json.JsonScanner;
 import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.scan.ColumnWriter;
 import io.chronik.sql.table.scan.KeyForm;
-import io.chronik.sql.table.scan.TypedValues;
 import io.chronik.sql.table.scan.RecordTexts;
 import io.chronik.sql.table.scan.ScanCounters;
 import io.chronik.sql.table.scan.TopicSchemas;
+import io.chronik.sql.table.scan.TypedValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package io.chronik.iceberg.files;
 
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.state.Position;

@@ -3,8 +3,8 @@ package io.chronik.iceberg.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.record.PartitionSource;
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.base.Cap;
 import io.chronik.iceberg.columns.Columns;

@@ -94,8 +94,10 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
     public IcebergFiles handle(IcebergFiles.Request request, ClientPermissions permissions) {
         Uuid id = request.topicId();
         if (assignment(id).isEmpty()) return IcebergFiles.NONE;
-        List<Integer> partitions =
-                request.ranges().stream().map(PartitionRange::partition).distinct().toList();
+        List<Integer> partitions = request.ranges().stream()
+                .map(PartitionRange::partition)
+                .distinct()
+                .toList();
         return use(id).find(request, () -> leaders.logs(id, partitions).values());
     }
 

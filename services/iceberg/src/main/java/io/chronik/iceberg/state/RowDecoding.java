@@ -99,7 +99,7 @@ public record RowDecoding(
 
     /// Has all rows decoded again for the same columns. Commits go on meanwhile, unless they could delete rows.
     public RowDecoding refilling(boolean isLatest) {
-        return with(Optional.of(TableConversion.to(
-                Optional.of(new TableConversion.Target(columns, bases, true, false)).filter(_ -> isLatest))));
+        return with(Optional.of(TableConversion.to(Optional.of(new TableConversion.Target(columns, bases, true, false))
+                .filter(_ -> isLatest))));
     }
 }

@@ -14,7 +14,8 @@ import org.apache.kafka.common.Uuid;
 ///
 /// @param commit counts Chronik's snapshots, each of which has its number in its summary
 /// @param records in the data files of that snapshot
-public record TableState(int format, Source source, long commit, long records, Progress progress, RowDecoding decoding) {
+public record TableState(
+        int format, Source source, long commit, long records, Progress progress, RowDecoding decoding) {
     /// Format 2 adds rows without raw values, and conversions. It needs metadata version 9.
     public static final int FORMAT = 2;
 

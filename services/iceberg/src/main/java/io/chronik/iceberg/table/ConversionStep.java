@@ -7,8 +7,8 @@ import io.chronik.iceberg.columns.PartitionTerm;
 import io.chronik.iceberg.columns.TypeChanges;
 import io.chronik.iceberg.files.FileConverter;
 import io.chronik.iceberg.files.Workspace;
-import io.chronik.iceberg.state.TableConversion;
 import io.chronik.iceberg.state.RowDecoding;
+import io.chronik.iceberg.state.TableConversion;
 import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +43,10 @@ final class ConversionStep {
         staged = new StagedFiles(job.keys(), files, conversion.index());
         convertsHistory = job.catalog().isEmpty()
                 && !job.source().isLatest()
-                && conversion.target().filter(TableConversion.Target::movesValues).isEmpty();
+                && conversion
+                        .target()
+                        .filter(TableConversion.Target::movesValues)
+                        .isEmpty();
         holdsCommits = before.holdsCommits();
         target = conversion
                 .target()
@@ -78,7 +81,8 @@ final class ConversionStep {
         }
         RowDecoding after =
                 before.with(target.columns().repaired(), target.bases()).with(Optional.empty());
-        new ConversionCommit(job, draft, files, sources(all).toList(), staged).run(after, convertsHistory, holdsCommits);
+        new ConversionCommit(job, draft, files, sources(all).toList(), staged)
+                .run(after, convertsHistory, holdsCommits);
     }
 
     private Stream<LiveFile> sources(Collection<LiveFile> all) {

@@ -1,7 +1,6 @@
 package io.chronik.iceberg.table;
 
-import static java.util.Objects.requireNonNull;
-
+import io.chronik.base.BoundedCache;
 import io.chronik.iceberg.call.StoreCall;
 import io.chronik.iceberg.files.Workspace;
 import io.chronik.objectstore.Content;
@@ -10,8 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
 import org.apache.iceberg.inmemory.InMemoryInputFile;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.InputFile;
@@ -21,12 +18,8 @@ import org.apache.iceberg.io.PositionOutputStream;
 /// Gives Iceberg's library the metadata files of one table. Thread-safe.
 @SuppressWarnings("serial") // It never leaves the process.
 final class StoreFiles implements FileIO {
-    private static final long CACHE_BYTES = 8 << 20;
-
-    /// Manifests and their lists by URL, in the order of use. They never change. Guarded by itself.
-    private static final SequencedMap<String, byte[]> CACHE = new LinkedHashMap<>(16, 0.75f, true);
-
-    private static long cachedBytes;
+    /// Manifests and their lists by URL. They never change.
+    private static final BoundedCache<String, byte[]> CACHE = new BoundedCache<>(8 << 20);
 
     private final Workspace workspace;
 
@@ -36,10 +29,7 @@ final class StoreFiles implements FileIO {
 
     @Override
     public InputFile newInputFile(String url) {
-        byte[] bytes;
-        synchronized (CACHE) {
-            bytes = CACHE.get(url);
-        }
+        byte[] bytes = CACHE.get(url);
         return new InMemoryInputFile(url, bytes != null ? bytes : download(url));
     }
 
@@ -73,11 +63,7 @@ final class StoreFiles implements FileIO {
     }
 
     private static void remember(String url, byte[] bytes) {
-        synchronized (CACHE) {
-            if (url.endsWith(".avro") && CACHE.putIfAbsent(url, bytes) == null) cachedBytes += bytes.length;
-            while (cachedBytes > CACHE_BYTES)
-                cachedBytes -= requireNonNull(CACHE.pollFirstEntry()).getValue().length;
-        }
+        if (url.endsWith(".avro")) CACHE.put(url, bytes, bytes.length);
     }
 
     @Override

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.StoreCall;
-import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.Progress;
+import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.iceberg.state.TableState;

@@ -142,7 +142,9 @@ final class Configs {
     /// Clients expect a level in every config that they read, so an inherited one is filled in.
     private static ObjectNode describe(Exchange exchange, Config config) {
         String level = exchange.config(exchange.scope()).level().name();
-        return toJson(config.with(Map.of(RegistrySetting.COMPATIBILITY_LEVEL, level)), RegistrySetting.COMPATIBILITY_LEVEL.field());
+        return toJson(
+                config.with(Map.of(RegistrySetting.COMPATIBILITY_LEVEL, level)),
+                RegistrySetting.COMPATIBILITY_LEVEL.field());
     }
 
     private static ObjectNode toJson(Config config, String levelField) {

@@ -1,11 +1,11 @@
 package io.chronik.registry.api;
 
 import io.chronik.registry.state.Config;
+import io.chronik.registry.state.ContextualId;
 import io.chronik.registry.state.IdLosses;
 import io.chronik.registry.state.Mode;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
-import io.chronik.registry.state.ContextualId;
 import io.chronik.registry.state.Subject;
 import io.chronik.registry.state.SubjectName;
 import io.chronik.registry.state.Version;

@@ -49,7 +49,8 @@ final class Modes {
         SubjectName scope = exchange.scope();
         Mode old = exchange.state().subject(scope).mode();
         if (old != null) return RegistryDecision.write(List.of(new Change.SetMode(scope, null)), toJson(old));
-        if (scope.isContext()) return RegistryDecision.reply(toJson(exchange.state().effectiveMode(scope)));
+        if (scope.isContext())
+            return RegistryDecision.reply(toJson(exchange.state().effectiveMode(scope)));
         throw ErrorCode.SUBJECT_NOT_FOUND.because("Subject '" + scope + "' has no mode of its own.");
     }
 

@@ -66,7 +66,8 @@ public final class Routes {
         List<String> path = withoutTrailingSlash(fullPath);
         if (path.size() == 2 && path.getFirst().equals("contexts")) {
             String context = contextName(path.get(1));
-            return Stream.of(RegistryRoute.ROOT, RegistryRoute.DELETE_CONTEXT).map(route -> new RegistryCall(route, context, Map.of()));
+            return Stream.of(RegistryRoute.ROOT, RegistryRoute.DELETE_CONTEXT)
+                    .map(route -> new RegistryCall(route, context, Map.of()));
         }
         List<String> rest = withoutContext(path);
         String context = rest.size() < path.size() ? contextName(path.get(1)) : SubjectName.DEFAULT_CONTEXT;

@@ -89,7 +89,8 @@ final class SubjectReads {
 
     private static RegistryDecision reply(Exchange exchange, Version version) {
         SubjectName subject = exchange.subject();
-        return RegistryDecision.reply(SchemaJson.version(exchange, subject, version, exchange.schemaOf(subject, version)));
+        return RegistryDecision.reply(
+                SchemaJson.version(exchange, subject, version, exchange.schemaOf(subject, version)));
     }
 
     private static Rejection notFound(SubjectName subject, String what) {

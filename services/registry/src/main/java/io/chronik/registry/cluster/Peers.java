@@ -18,7 +18,8 @@ import java.util.function.BooleanSupplier;
 public record Peers(int self, PeerNetwork network) {
 
     /// Completes with an empty response if the node is starting or runs a release without the registry.
-    CompletableFuture<Optional<PeerMessage>> send(int nodeId, Purpose purpose, PeerMessage request, WaitDeadline deadline) {
+    CompletableFuture<Optional<PeerMessage>> send(
+            int nodeId, Purpose purpose, PeerMessage request, WaitDeadline deadline) {
         return new PeerCall<>(PeerCodec.EXTENSION, purpose, Math.max(1, deadline.remainingMs()))
                 .exchange(network, nodeId, request)
                 .thenApply(Reply::checked);

@@ -1,8 +1,8 @@
 package io.chronik.registry.service;
 
 import io.chronik.host.lane.FairQueue;
-import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.RegistryUnavailableException;
+import io.chronik.registry.store.WaitDeadline;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;

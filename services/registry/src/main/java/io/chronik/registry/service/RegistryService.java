@@ -9,14 +9,14 @@ import io.chronik.registry.api.Access;
 import io.chronik.registry.api.RegistryCall;
 import io.chronik.registry.api.RegistryRoute;
 import io.chronik.registry.api.Routes;
-import io.chronik.registry.cluster.RegistryLeaderClient;
 import io.chronik.registry.cluster.PeerMessage.Decided;
 import io.chronik.registry.cluster.PeerMessage.Unknown;
 import io.chronik.registry.cluster.PeerMessage.WriteResult;
+import io.chronik.registry.cluster.RegistryLeaderClient;
 import io.chronik.registry.state.RegistryState;
-import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.registry.store.RegistryView;
+import io.chronik.registry.store.WaitDeadline;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.util.List;
@@ -52,7 +52,11 @@ public final class RegistryService {
     private final RateLimitedLogger failures = new RateLimitedLogger(LOG, Level.ERROR);
 
     RegistryService(
-            AuthorizedApi api, RegistryView view, RegistryLeaderClient leader, ParserThreads parsers, RegistryMetrics metrics) {
+            AuthorizedApi api,
+            RegistryView view,
+            RegistryLeaderClient leader,
+            ParserThreads parsers,
+            RegistryMetrics metrics) {
         this.api = api;
         this.view = view;
         this.leader = leader;

@@ -44,8 +44,10 @@ public record IdLosses(int count, int uncleanEpoch, long branchedMs) {
     }
 
     private static IdLosses handled(RegistryState state, String context) {
-        String[] parts =
-                state.subject(subjectOf(context)).config().get(RegistrySetting.ALIAS).split(" ", -1);
+        String[] parts = state.subject(subjectOf(context))
+                .config()
+                .get(RegistrySetting.ALIAS)
+                .split(" ", -1);
         return parts.length == 2 ? new IdLosses(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), 0) : NONE;
     }
 

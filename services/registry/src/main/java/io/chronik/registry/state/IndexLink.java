@@ -10,7 +10,8 @@ record IndexLink<F extends Comparable<F>, T extends Comparable<T>>(
         F from, @Nullable T to) implements Comparable<IndexLink<F, T>> {
 
     /// Everything that `from` is linked to, in order.
-    static <F extends Comparable<F>, T extends Comparable<T>> Stream<T> targets(TreePSet<IndexLink<F, T>> index, F from) {
+    static <F extends Comparable<F>, T extends Comparable<T>> Stream<T> targets(
+            TreePSet<IndexLink<F, T>> index, F from) {
         // A link to null is never stored. It sorts before the others, so the search starts there.
         return Stream.iterate(
                         index.higher(new IndexLink<F, T>(from, null)),

@@ -48,6 +48,7 @@ record Tables(
     }
 
     static IndexLink<ContextualId, SubjectVersion> userLink(SubjectName name, Version version) {
-        return new IndexLink<>(new ContextualId(name.context(), version.id()), new SubjectVersion(name, version.number()));
+        return new IndexLink<>(
+                new ContextualId(name.context(), version.id()), new SubjectVersion(name, version.number()));
     }
 }

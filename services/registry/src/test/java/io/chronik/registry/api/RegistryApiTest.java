@@ -25,7 +25,8 @@ class RegistryApiTest {
     void everyRouteThatNamesASubjectOrTheRegistryNeedsAPermission() {
         registry.allowOnly(Set.of());
         for (RegistryRoute route : Routes.all()) {
-            boolean isChecked = route.scope() == RegistryRoute.Scope.SUBJECT || route.scope() == RegistryRoute.Scope.GLOBAL;
+            boolean isChecked =
+                    route.scope() == RegistryRoute.Scope.SUBJECT || route.scope() == RegistryRoute.Scope.GLOBAL;
             int status = registry.send(route.method(), route.pattern().replaceAll("\\{\\w+}", "1"), "{}")
                     .status();
             assertThat(status == 403).as("%s is denied", route).isEqualTo(isChecked);

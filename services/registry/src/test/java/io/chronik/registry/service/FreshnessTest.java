@@ -2,8 +2,8 @@ package io.chronik.registry.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.registry.api.Identity;
 import io.chronik.registry.api.CachingSchemaParser;
+import io.chronik.registry.api.Identity;
 import io.chronik.registry.api.Permissions;
 import io.chronik.registry.api.RegistryApi;
 import io.chronik.registry.api.Routes;

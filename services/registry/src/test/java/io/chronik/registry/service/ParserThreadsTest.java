@@ -3,8 +3,8 @@ package io.chronik.registry.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.registry.store.WaitDeadline;
 import io.chronik.registry.store.RegistryUnavailableException;
+import io.chronik.registry.store.WaitDeadline;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;

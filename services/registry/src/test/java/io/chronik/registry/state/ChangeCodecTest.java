@@ -55,7 +55,8 @@ class ChangeCodecTest {
     void anOptionalConfigKeyIsStoredSoThatNodesWithoutItSkipIt() {
         // Given
         Change change = new Change.SetConfig(
-                SUBJECT, new Config(Map.of(RegistrySetting.VALIDATE_NEW_SCHEMAS, "false", RegistrySetting.ALIAS, "other")));
+                SUBJECT,
+                new Config(Map.of(RegistrySetting.VALIDATE_NEW_SCHEMAS, "false", RegistrySetting.ALIAS, "other")));
 
         // When
         LogRecord record = ChangeCodec.encode(change);
@@ -119,8 +120,10 @@ class ChangeCodecTest {
                 new Change.SetVersion(SUBJECT, 7, null),
                 new Change.SetConfig(
                         SubjectName.GLOBAL,
-                        new Config(EnumSet.range(RegistrySetting.COMPATIBILITY_LEVEL, RegistrySetting.OVERRIDE_RULE_SET).stream()
-                                .collect(Collectors.toMap(key -> key, key -> "v")))),
+                        new Config(
+                                EnumSet.range(RegistrySetting.COMPATIBILITY_LEVEL, RegistrySetting.OVERRIDE_RULE_SET)
+                                        .stream()
+                                        .collect(Collectors.toMap(key -> key, key -> "v")))),
                 new Change.SetConfig(SUBJECT, Config.EMPTY),
                 new Change.SetMode(SUBJECT, null)));
         for (Mode mode : Mode.values()) changes.add(new Change.SetMode(SubjectName.GLOBAL, mode));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
-import io.chronik.registry.api.Identity;
 import io.chronik.registry.api.CachingSchemaParser;
+import io.chronik.registry.api.Identity;
 import io.chronik.registry.api.Permissions;
 import io.chronik.registry.api.RegistryApi;
 import io.chronik.registry.state.LogRecord;

@@ -3,11 +3,11 @@ package io.chronik.registry.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.chronik.registry.api.RegistryDecision;
-import io.chronik.registry.api.Identity;
 import io.chronik.registry.api.CachingSchemaParser;
+import io.chronik.registry.api.Identity;
 import io.chronik.registry.api.Permissions;
 import io.chronik.registry.api.RegistryApi;
+import io.chronik.registry.api.RegistryDecision;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.store.RegistryView;
 import io.chronik.schemas.SchemaType;

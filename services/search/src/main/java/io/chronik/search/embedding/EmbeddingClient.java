@@ -2,12 +2,15 @@ package io.chronik.search.embedding;
 
 import io.chronik.search.embedding.EmbeddingFailed.Kind;
 import io.chronik.search.protocol.IndexingSettings.EmbeddingEndpoint;
+import io.chronik.tls.https.HttpCall;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,11 +18,8 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Sends single requests to the embedding endpoint, without retries. Thread-safe.
@@ -117,25 +117,20 @@ public final class EmbeddingClient implements AutoCloseable {
     }
 
     private HttpResponse<byte[]> send(List<String> texts) {
-        Future<HttpResponse<byte[]>> response = http.sendAsync(
-                request(texts),
-                HttpResponse.BodyHandlers.limiting(
-                        HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES_PER_VECTOR * (texts.size() + 1)));
+        var body = HttpResponse.BodyHandlers.limiting(
+                HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES_PER_VECTOR * (texts.size() + 1));
         try {
-            // A request's own timeout would not cover the body of the response.
-            return response.get(endpoint.timeoutMs(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException _) {
+            return HttpCall.send(http, request(texts), body, Duration.ofMillis(endpoint.timeoutMs()));
+        } catch (HttpTimeoutException _) {
             throw new EmbeddingFailed(
                     Kind.UNCLEAR, "The embedding endpoint did not respond within " + endpoint.timeoutMs() + " ms.");
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof ConnectException)
-                throw new EmbeddingFailed(Kind.UNAVAILABLE, "Cannot connect to the embedding endpoint.");
-            throw new EmbeddingFailed(
-                    Kind.UNCLEAR, "The request to the embedding endpoint failed: " + detail("" + e.getCause()));
-        } catch (InterruptedException _) {
+        } catch (ConnectException _) {
+            throw new EmbeddingFailed(Kind.UNAVAILABLE, "Cannot connect to the embedding endpoint.");
+        } catch (InterruptedIOException _) {
             throw cancelled();
-        } finally {
-            response.cancel(true);
+        } catch (IOException e) {
+            throw new EmbeddingFailed(
+                    Kind.UNCLEAR, "The request to the embedding endpoint failed: " + detail("" + e.getMessage()));
         }
     }
 

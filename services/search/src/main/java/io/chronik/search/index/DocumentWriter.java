@@ -1,7 +1,7 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.connect.ConnectDeletes;
@@ -149,7 +149,8 @@ final class DocumentWriter {
         MappedRecord mapped = change.mapped();
         Identity identity = change.identity();
         if (mapped == null) {
-            if (identity != null) latest.put(identity.hash(), change.entry(identity, LastRecordOfKey.State.DELETE), List.of());
+            if (identity != null)
+                latest.put(identity.hash(), change.entry(identity, LastRecordOfKey.State.DELETE), List.of());
             return Defects.NONE;
         }
         float[] vector = embedding == null ? change.knownEmbedding() : embedding;

@@ -124,7 +124,8 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
         return Objects.requireNonNull(assignment);
     }
 
-    private IndexAssignment share(TopicSource source, LogSource logs, IndexingSettings settings, List<IndexSpec> specs) {
+    private IndexAssignment share(
+            TopicSource source, LogSource logs, IndexingSettings settings, List<IndexSpec> specs) {
         Optional<EmbeddingClient> client = Optional.empty();
         if (settings.embeddings().isPresent()
                 && specs.stream().anyMatch(spec -> spec.vectors().isPresent())) {

@@ -97,7 +97,8 @@ final class LatestRecords {
         DirectoryReader reader = acquire();
         try {
             IndexReader all = FilterDirectoryReader.unwrap(reader);
-            LastRecordOfKey.forEachShadowed(all, key -> noteIfReturning(LastRecordOfKey.latestOf(LastRecordOfKey.find(all, key))));
+            LastRecordOfKey.forEachShadowed(
+                    all, key -> noteIfReturning(LastRecordOfKey.latestOf(LastRecordOfKey.find(all, key))));
         } finally {
             reader.decRef();
         }

@@ -1,8 +1,8 @@
 package io.chronik.search.index;
 
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ReadMemory;
-import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.api.history.Fate;

@@ -1,8 +1,8 @@
 package io.chronik.search.index;
 
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ReadMemory;
-import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.LaterVersions;
@@ -193,7 +193,11 @@ final class PreviousIndex implements Closeable {
 
     /// A later record of a key erases the value that the index has.
     private Verdict judgeKeys(
-            DirectoryReader reader, TopicSource source, ScannedTopic topic, PartitionRange unread, ReadMemory.Share memory)
+            DirectoryReader reader,
+            TopicSource source,
+            ScannedTopic topic,
+            PartitionRange unread,
+            ReadMemory.Share memory)
             throws IOException {
         RecordDecoder decoder = source.decoder();
         PartitionRange rest = unread;

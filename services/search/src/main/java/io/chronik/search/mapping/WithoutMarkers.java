@@ -15,9 +15,9 @@ import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.FixedBitSet;
 import org.jspecify.annotations.Nullable;
 
-/// Hides the markers of [LastRecordOfKey] as if they were deleted. `FilterDirectoryReader.unwrap` shows them again. Lucene's
-/// soft deletes would do the same, but its writer would then drop the markers, or the erasure rewrite their segments
-/// for ever.
+/// Hides the markers of [LastRecordOfKey] as if they were deleted. `FilterDirectoryReader.unwrap` shows them again.
+/// Lucene's soft deletes would do the same, but its writer would then drop the markers, or the erasure rewrite
+/// their segments for ever.
 public final class WithoutMarkers extends FilterDirectoryReader {
     public WithoutMarkers(DirectoryReader reader) throws IOException {
         this(reader, Map.of());

@@ -39,7 +39,8 @@ import org.apache.lucene.util.Bits;
 /// a field is shown if the caller can decode a sample record that has it.
 ///
 /// @param log reads as the caller
-record ReadableFields(IndexView index, TopicSource log, ScannedTopic topic, SearchDeadline deadline) implements FieldAccess {
+record ReadableFields(IndexView index, TopicSource log, ScannedTopic topic, SearchDeadline deadline)
+        implements FieldAccess {
     private static final Set<String> OF_NO_SCHEMA =
             Set.of(Mapping.PARTITION, Mapping.OFFSET, Mapping.TIMESTAMP, Mapping.KEY, Mapping.VALUE, Mapping.OVERFLOW);
 

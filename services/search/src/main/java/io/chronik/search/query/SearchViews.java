@@ -5,8 +5,8 @@ import io.chronik.http.protocol.Pause;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.protocol.SearchContext;
 import io.chronik.search.query.ranking.SortOrder;
-import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.scope.SearchedTopic;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +55,8 @@ final class SearchViews implements AutoCloseable {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long startMs = deadline.elapsedMs();
             reopen();
-            if (!isPart && topics.stream().mapToInt(ScannedTopic::partitionCount).sum() < 2) return;
+            if (!isPart
+                    && topics.stream().mapToInt(ScannedTopic::partitionCount).sum() < 2) return;
             long ageMs =
                     views.stream().mapToLong(IndexView::transactionAgeMs).min().orElse(Long.MAX_VALUE);
             // Each of the two clocks rounds to milliseconds.

@@ -3,8 +3,8 @@ package io.chronik.search.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.record.PartitionSource;
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.RecordDecoder;

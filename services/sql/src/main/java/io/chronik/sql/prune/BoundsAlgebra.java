@@ -12,8 +12,14 @@ final class BoundsAlgebra {
         if (all.size() == 1) return all.getFirst();
         return new ScanBounds(
                 partition -> all.stream().anyMatch(each -> each.partitions().test(partition)),
-                all.stream().map(ScanBounds::offsets).reduce(BoundsAlgebra::around).orElseThrow(),
-                all.stream().map(ScanBounds::timestamps).reduce(BoundsAlgebra::around).orElseThrow());
+                all.stream()
+                        .map(ScanBounds::offsets)
+                        .reduce(BoundsAlgebra::around)
+                        .orElseThrow(),
+                all.stream()
+                        .map(ScanBounds::timestamps)
+                        .reduce(BoundsAlgebra::around)
+                        .orElseThrow());
     }
 
     static ScanBounds every(List<ScanBounds> all) {

@@ -44,7 +44,9 @@ record ConditionBounds(
             case "CONJUNCTION_AND", "CONJUNCTION_OR" -> {
                 List<ScanBounds> parts =
                         children.stream().map(child -> bounds(child, truth)).toList();
-                yield condition.type().equals("CONJUNCTION_AND") == truth ? BoundsAlgebra.every(parts) : BoundsAlgebra.any(parts);
+                yield condition.type().equals("CONJUNCTION_AND") == truth
+                        ? BoundsAlgebra.every(parts)
+                        : BoundsAlgebra.any(parts);
             }
             case "OPERATOR_NOT" -> bounds(children.getFirst(), !truth);
             case "COMPARE_IN" -> in(children, truth);
@@ -139,7 +141,8 @@ record ConditionBounds(
                 case EQUAL -> new ScanBounds.Interval(ceiling, floor);
                 case GREATER -> new ScanBounds.Interval(floor + 1, Long.MAX_VALUE);
             };
-            parts.add(BoundsAlgebra.on(operand.axis(), operand.unit() == Constant.Unit.DATE ? inAnyZone(interval) : interval));
+            parts.add(BoundsAlgebra.on(
+                    operand.axis(), operand.unit() == Constant.Unit.DATE ? inAnyZone(interval) : interval));
         }
         return BoundsAlgebra.any(parts);
     }

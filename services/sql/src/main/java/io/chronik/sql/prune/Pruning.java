@@ -194,8 +194,8 @@ public final class Pruning {
                 .flatMap(column -> column.origins().stream())
                 .map(ColumnLineage.Origin::scan)
                 .distinct()
-                .forEach(scan -> scan.bounds = BoundsAlgebra.every(
-                        List.of(scan.bounds, new ConditionBounds(visible, scan, this::valueOf).bounds(condition, true))));
+                .forEach(scan -> scan.bounds = BoundsAlgebra.every(List.of(
+                        scan.bounds, new ConditionBounds(visible, scan, this::valueOf).bounds(condition, true))));
     }
 
     private Optional<BigDecimal> valueOf(SyntaxNode expression, Constant.Unit unit) {

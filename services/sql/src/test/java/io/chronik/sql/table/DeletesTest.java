@@ -3,15 +3,15 @@ package io.chronik.sql.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.PartitionRange;
-import io.chronik.admin.scan.CommittedRecords;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.schemas.SchemaType;
 import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.scan.LogReads;
-import io.chronik.sql.table.scan.TypedValues;
 import io.chronik.sql.table.scan.TopicSchemas;
+import io.chronik.sql.table.scan.TypedValues;
 import java.sql.SQLException;
 import java.util.List;
 import org.apache.kafka.common.record.internal.SimpleRecord;

@@ -3,8 +3,8 @@ package io.chronik.sql.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.ClusterSource;
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.server.TestCluster;
@@ -63,7 +63,8 @@ class TimeLimitsTest {
             ScannedTopic topic = source.find("events").orElseThrow();
             long wanted = 0;
             long bytes = 0;
-            for (PartitionRange range : source.between(topic, source.ranges(topic, topic.partitions()), firstMs, lastMs)) {
+            for (PartitionRange range :
+                    source.between(topic, source.ranges(topic, topic.partitions()), firstMs, lastMs)) {
                 for (PartitionRange rest = range; !rest.isEmpty(); ) {
                     CommittedRecords cursor = source.read(topic, rest, 1 << 20);
                     while (cursor.next()) {

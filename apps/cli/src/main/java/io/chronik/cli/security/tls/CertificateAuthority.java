@@ -94,11 +94,9 @@ record CertificateAuthority(
     }
 
     /// Signs a node's request, and returns the chain that the node presents.
-    List<X509Certificate> sign(
-            SigningRequest request, int node, Collection<String> hosts, Instant now, Duration life) {
+    List<X509Certificate> sign(SigningRequest request, int node, Collection<String> hosts, Instant now, Duration life) {
         List<GeneralName> names = new ArrayList<>();
-        names.add(
-                new GeneralName(GeneralName.uniformResourceIdentifier, SigningRequest.uri(clusterId(), node)));
+        names.add(new GeneralName(GeneralName.uniformResourceIdentifier, SigningRequest.uri(clusterId(), node)));
         hosts.forEach(host -> names.add(CertificateHosts.name(host)));
         X500Name subject = CertificateSigner.name("node-" + node, clusterId());
         return chain(CertificateSigner.node(subject, request.key(), names, issuer(), now, end(now, life)));

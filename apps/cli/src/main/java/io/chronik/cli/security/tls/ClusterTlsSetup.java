@@ -192,8 +192,7 @@ final class ClusterTlsSetup implements AutoCloseable {
     }
 
     private void certify(Node node, Admin own, NodeCertificates before, CertificateAuthority authority, Terms terms) {
-        SigningRequest request =
-                SigningRequest.read(request(own, node.id()), members.clusterId(), node.id());
+        SigningRequest request = SigningRequest.read(request(own, node.id()), members.clusterId(), node.id());
         Set<String> hosts = CertificateHosts.all(
                 request.hosts(),
                 List.of(node.host()),

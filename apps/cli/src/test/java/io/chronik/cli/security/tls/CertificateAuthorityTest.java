@@ -139,8 +139,7 @@ class CertificateAuthorityTest {
         assertThatThrownBy(() -> SigningRequest.read("nothing", CLUSTER, 2))
                 .hasMessage("the certificate request of node 2 is not a certificate signing request in PEM format");
         String damaged = request(own, own, right).replaceFirst("[A-Za-z]{20}", "!!!!");
-        assertThatThrownBy(() -> SigningRequest.read(damaged, CLUSTER, 1))
-                .isInstanceOf(Failure.class);
+        assertThatThrownBy(() -> SigningRequest.read(damaged, CLUSTER, 1)).isInstanceOf(Failure.class);
     }
 
     @Test

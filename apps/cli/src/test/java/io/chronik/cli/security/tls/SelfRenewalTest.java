@@ -132,8 +132,7 @@ class SelfRenewalTest {
         var asNode = new CertificateAuthority(keys.getPrivate(), issuer, List.of(issuer), List.of());
 
         for (String host : List.of("other.example", "10.0.0.8", "::2")) {
-            var chain =
-                    asNode.sign(new SigningRequest(keys.getPublic(), List.of()), 1, List.of(host), now, YEAR);
+            var chain = asNode.sign(new SigningRequest(keys.getPublic(), List.of()), 1, List.of(host), now, YEAR);
             assertThatThrownBy(() -> verify(chain, now))
                     .isInstanceOf(CertPathValidatorException.class)
                     .hasMessageContaining("name constraints");
@@ -163,8 +162,7 @@ class SelfRenewalTest {
 
     private void give(boolean renewsItself) {
         var own = new io.chronik.tls.NodeCertificateRequest(dataDir, CLUSTER, 1, List::of, tls::issuerKey);
-        SigningRequest request =
-                SigningRequest.read(own.text(true).orElseThrow(), CLUSTER, 1);
+        SigningRequest request = SigningRequest.read(own.text(true).orElseThrow(), CLUSTER, 1);
         List<X509Certificate> all = new ArrayList<>(authority.sign(request, 1, HOSTS, now, YEAR));
         if (renewsItself) all.add(authority.nodeIssuer(Objects.requireNonNull(request.issuerKey()), 1, HOSTS, now));
         tls.apply(() -> ClusterImage.EMPTY

@@ -46,7 +46,8 @@ public final class KeyQueues {
     /// The backlogs that need nothing below `offset` are restored before the others.
     public void restoreFrom(long offset) {
         unrestored = new OffsetSet();
-        for (KeyBacklog backlog : oldestFirst) if (backlog.isRestorableFrom(offset)) backlog.addUnrestoredTo(unrestored);
+        for (KeyBacklog backlog : oldestFirst)
+            if (backlog.isRestorableFrom(offset)) backlog.addUnrestoredTo(unrestored);
         if (unrestored.isEmpty() && offset > 0) restoreFrom(0);
     }
 

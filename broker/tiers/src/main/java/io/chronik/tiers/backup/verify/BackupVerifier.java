@@ -163,6 +163,7 @@ public final class BackupVerifier {
         if (kind == BackupVerification.Kind.UNREADABLE) unreadable.incrementAndGet();
         String url = object.url().isEmpty() ? stores.of("").url() : object.url();
         String reason = requireNonNullElse(failure.getMessage(), failure.toString());
-        problems.add(new BackupVerification.Problem(kind, id.topic(), id.partition(), url + "/" + object.key(), reason));
+        problems.add(
+                new BackupVerification.Problem(kind, id.topic(), id.partition(), url + "/" + object.key(), reason));
     }
 }

@@ -104,8 +104,8 @@ public final class PartitionLoader implements TierPart {
                 if (load(task, skipper))
                     DECISION.await(
                             cluster.metadata(),
-                            new LoadingEnd(List.of(new LoadingEnd.Loaded(
-                                    task.id.topicId(), task.id.partition(), task.leaderEpoch))));
+                            new LoadingEnd(List.of(
+                                    new LoadingEnd.Loaded(task.id.topicId(), task.id.partition(), task.leaderEpoch))));
                 else pauseMs = Math.min(pauseMs, 5 * BACKOFF.firstMs());
             } catch (CancellationException | RetriableException _) {
                 // The replica has been closed, or the controller is changing.

@@ -2,8 +2,8 @@ package io.chronik.tiers.restore.plan;
 
 import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.admin.schema.Subjects;
-import io.chronik.admin.schema.migration.ImportStep;
 import io.chronik.admin.schema.migration.ImportPlan;
+import io.chronik.admin.schema.migration.ImportStep;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
 import io.chronik.base.SchemaBinding;
 import io.chronik.metadata.config.SchemaValidationConfig;

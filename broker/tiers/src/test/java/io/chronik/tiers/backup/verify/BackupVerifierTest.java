@@ -15,13 +15,13 @@ import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.backup.point.SampleImages;
 import io.chronik.tiers.backup.verify.BackupVerification.Kind;
+import io.chronik.tiers.format.BlockIndex;
 import io.chronik.tiers.format.Location;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ManifestCodec;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentBuilder;
-import io.chronik.tiers.format.BlockIndex;
 import io.chronik.tiers.store.NodeStores;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -142,8 +142,7 @@ class BackupVerifierTest {
 
     private void recomputeIndex(RemoteSegment segment) {
         byte[] object = bytesOf(segment);
-        BlockIndex index =
-                BlockIndex.decode(Arrays.copyOfRange(object, segment.dataBytes(), object.length), segment);
+        BlockIndex index = BlockIndex.decode(Arrays.copyOfRange(object, segment.dataBytes(), object.length), segment);
         List<BlockIndex.Block> blocks = index.blocks().stream()
                 .map(block -> new BlockIndex.Block(
                         block.position(),

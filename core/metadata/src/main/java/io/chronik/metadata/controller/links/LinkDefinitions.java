@@ -88,7 +88,9 @@ public final class LinkDefinitions {
         return image.links().link(name).orElseThrow(() -> {
             var known = new TreeSet<>(image.links().links().keySet());
             return new ResourceNotFoundException("There is no link " + name + ". "
-                    + (known.isEmpty() ? "This cluster has no links." : "The links are: " + NameList.some(known) + "."));
+                    + (known.isEmpty()
+                            ? "This cluster has no links."
+                            : "The links are: " + NameList.some(known) + "."));
         });
     }
 

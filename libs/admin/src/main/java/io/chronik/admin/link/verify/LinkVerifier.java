@@ -179,7 +179,8 @@ public final class LinkVerifier {
                 original.compacts() || copy.compacts(),
                 original.mayCompact() || isPromoted(status),
                 isPromoted(status));
-        RecordComparison.Result result = new RecordComparison(source, mirror, new TopicPartition(topic, index), removals)
+        RecordComparison.Result result = new RecordComparison(
+                        source, mirror, new TopicPartition(topic, index), removals)
                 .compare(there.start(), Math.min(end, there.end()));
         result.mismatch()
                 .or(() -> endMismatch(status, index, end, there, here))

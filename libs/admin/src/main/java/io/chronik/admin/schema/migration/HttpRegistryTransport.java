@@ -40,7 +40,8 @@ public final class HttpRegistryTransport implements RegistryTransport, AutoClose
 
     /// @param authorization the value of the `Authorization` header
     /// @param trust the context for a private CA; empty for the system's CAs
-    public HttpRegistryTransport(String url, Optional<String> authorization, Optional<SSLContext> trust, Duration timeout) {
+    public HttpRegistryTransport(
+            String url, Optional<String> authorization, Optional<SSLContext> trust, Duration timeout) {
         this.base = checked(url);
         this.authorization = authorization;
         this.timeout = timeout;

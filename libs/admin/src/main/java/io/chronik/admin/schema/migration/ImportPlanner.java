@@ -129,6 +129,7 @@ final class ImportPlanner {
             notes.add("the mode IMPORT of " + scope + " is not copied");
             mode = Optional.empty();
         }
-        if (!mode.equals(Optional.ofNullable(target.modes().get(scope)))) changes.add(new ImportStep.SetMode(scope, mode));
+        if (!mode.equals(Optional.ofNullable(target.modes().get(scope))))
+            changes.add(new ImportStep.SetMode(scope, mode));
     }
 }

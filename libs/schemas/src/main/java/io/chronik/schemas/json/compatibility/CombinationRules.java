@@ -24,7 +24,8 @@ final class CombinationRules {
     private final Pointer at;
     private final JsonFindings findings;
 
-    CombinationRules(SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, JsonFindings findings) {
+    CombinationRules(
+            SchemaComparison comparison, Subschema reader, ValueSet written, Pointer at, JsonFindings findings) {
         this.comparison = comparison;
         this.budget = comparison.budget();
         this.reader = reader;

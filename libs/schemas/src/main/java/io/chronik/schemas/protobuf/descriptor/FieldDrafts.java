@@ -136,7 +136,9 @@ final class FieldDrafts {
     private void describe(FieldDescriptorProto.Builder field, String scope, FieldElement element)
             throws InvalidSchemaException {
         declarations.declare(scope, element.getName(), element.getLocation());
-        field.setName(element.getName()).setNumber(element.getTag()).setJsonName(DerivedNames.jsonName(element.getName()));
+        field.setName(element.getName())
+                .setNumber(element.getTag())
+                .setJsonName(DerivedNames.jsonName(element.getName()));
         List<RawOption> others = new ArrayList<>();
         for (RawOption option : source.options(element.getOptions())) {
             switch (option.name()) {

@@ -97,7 +97,8 @@ record Linker(VisibleNames names, Positions positions, SizeBudget budget) {
         boolean text = field.getType() == FieldDescriptorProto.Type.TYPE_STRING
                 || field.getType() == FieldDescriptorProto.Type.TYPE_BYTES;
         if (!text && field.getDefaultValue().length() > DerivedNames.MAX_CHARS) {
-            throw positions.error(name, "the default is longer than the limit of " + DerivedNames.MAX_CHARS + " characters");
+            throw positions.error(
+                    name, "the default is longer than the limit of " + DerivedNames.MAX_CHARS + " characters");
         }
     }
 

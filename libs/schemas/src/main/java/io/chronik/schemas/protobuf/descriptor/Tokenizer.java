@@ -78,7 +78,8 @@ final class Tokenizer {
         while (end < text.length() && ProtoToken.isWordCharacter(text.charAt(end))) end++;
         // The longest full name may be written with a leading dot.
         if (end - position > DerivedNames.MAX_CHARS + 1) {
-            throw here().error("a name or number is longer than the limit of " + DerivedNames.MAX_CHARS + " characters");
+            throw here().error(
+                            "a name or number is longer than the limit of " + DerivedNames.MAX_CHARS + " characters");
         }
         return end;
     }

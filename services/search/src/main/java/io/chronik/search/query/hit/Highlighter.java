@@ -1,8 +1,8 @@
 package io.chronik.search.query.hit;
 
-import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.request.Glob;
+import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.scope.FieldRef;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,7 +28,8 @@ final class Highlighter {
     }
 
     /// The fragments of each field that has a match.
-    Map<String, List<String>> highlight(HitDocument document, QueryWords words, SearchDeadline deadline) throws IOException {
+    Map<String, List<String>> highlight(HitDocument document, QueryWords words, SearchDeadline deadline)
+            throws IOException {
         Map<String, List<String>> highlights = new LinkedHashMap<>();
         for (var field : document.strings().entrySet()) {
             String path = field.getKey();

@@ -1,7 +1,7 @@
 package io.chronik.search.query.hit;
 
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
@@ -40,7 +40,8 @@ public record HitReader(TopicSource log, ScannedTopic topic, SearchDeadline dead
     }
 
     /// Returns the first offset that the fetch does not cover.
-    private static long visit(CommittedRecords cursor, NavigableSet<Long> offsets, Consumer<CommittedRecords> consumer) {
+    private static long visit(
+            CommittedRecords cursor, NavigableSet<Long> offsets, Consumer<CommittedRecords> consumer) {
         cursor.skipLargeRecords(_ -> {}); // They are not in the index.
         long last = Objects.requireNonNullElse(offsets.lower(cursor.nextOffset()), -1L);
         while (cursor.next() && cursor.offset() <= last) {

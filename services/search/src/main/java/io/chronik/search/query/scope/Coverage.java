@@ -5,9 +5,9 @@ import io.chronik.search.mapping.Gap;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.RecordMapper;
-import io.chronik.search.query.request.SearchDeadline;
 import io.chronik.search.query.request.Element;
 import io.chronik.search.query.request.Glob;
+import io.chronik.search.query.request.SearchDeadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -40,7 +40,12 @@ public final class Coverage {
     private final Consumer<String> warnings;
     private final Set<List<?>> checked = new HashSet<>();
 
-    Coverage(IndexView view, IndexSearcher searcher, FieldAccess access, SearchDeadline deadline, Consumer<String> warnings) {
+    Coverage(
+            IndexView view,
+            IndexSearcher searcher,
+            FieldAccess access,
+            SearchDeadline deadline,
+            Consumer<String> warnings) {
         this.view = view;
         this.searcher = searcher;
         this.access = access;

@@ -10,7 +10,12 @@ import io.chronik.api.child.ClusterAccess;
 /// @param range if it is empty, the file has only the topic's current columns
 /// @param maxBytes the file ends after about this many bytes of the log
 public record CopyCall(
-        ClusterAccess access, ScannedTopic topic, PartitionRange range, long maxBytes, long bytesPerSecond, String path) {
+        ClusterAccess access,
+        ScannedTopic topic,
+        PartitionRange range,
+        long maxBytes,
+        long bytesPerSecond,
+        String path) {
     public static final ChildProtocol<CopyCall, WrittenFile> PROTOCOL =
             new ChildProtocol<>(CopyCall.class, WrittenFile.class);
 }

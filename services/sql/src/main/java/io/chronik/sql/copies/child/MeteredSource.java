@@ -3,8 +3,8 @@ package io.chronik.sql.copies.child;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.admin.record.PartitionSource;
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.RecordDecoder;
@@ -58,7 +58,8 @@ final class MeteredSource implements TopicSource {
     public synchronized CommittedRecords read(ScannedTopic topic, PartitionRange range, int maxBytes) {
         PartitionRange limited = unread;
         if (limited != null && readBytes > 0 && readBytes >= limitBytes)
-            return new CommittedRecords(topic.name(), range, new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), 0));
+            return new CommittedRecords(
+                    topic.name(), range, new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), 0));
         if (limited != null && (range.partition() != limited.partition() || range.start() != limited.start()))
             throw new IllegalStateException("a copy of " + limited + " must be read in order, but not at " + range);
         while (resumeNs - System.nanoTime() > 0) LockSupport.parkNanos(resumeNs - System.nanoTime());

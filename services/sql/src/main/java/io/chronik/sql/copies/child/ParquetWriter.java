@@ -2,8 +2,8 @@ package io.chronik.sql.copies.child;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;

@@ -23,7 +23,11 @@ public final class CopyPlanner {
     /// @param maxMergedBytes of the log
     /// @param isOutdated whether a file should be written again
     public static Optional<Write> next(
-            List<CopyFile> files, LeaderLog log, PartitionRange due, long maxMergedBytes, Predicate<CopyFile> isOutdated) {
+            List<CopyFile> files,
+            LeaderLog log,
+            PartitionRange due,
+            long maxMergedBytes,
+            Predicate<CopyFile> isOutdated) {
         // Queries skip the deleted records, but they must also leave the disk.
         if (!files.isEmpty()
                 && files.getFirst().start() < log.startOffset()

@@ -1,7 +1,7 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;

@@ -64,7 +64,8 @@ public final class SampledTopic {
                 topic.id(),
                 sampler.hasReadAll()
                         ? List.of()
-                        : logs.apply(ranges.stream().map(PartitionRange::partition).toList()));
+                        : logs.apply(
+                                ranges.stream().map(PartitionRange::partition).toList()));
     }
 
     public List<PartitionRange> ranges() {

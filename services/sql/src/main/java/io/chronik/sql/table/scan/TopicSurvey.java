@@ -1,7 +1,7 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.json.MemberPositions;

@@ -137,7 +137,8 @@ class CopiedTablesTest {
         Path file = directory.resolve("large.parquet");
 
         // When
-        var _ = new ParquetWriter(topics, Long.MAX_VALUE).write(topic, new PartitionRange(0, 0, 48), Long.MAX_VALUE, file);
+        var _ = new ParquetWriter(topics, Long.MAX_VALUE)
+                .write(topic, new PartitionRange(0, 0, 48), Long.MAX_VALUE, file);
 
         // Then
         try (var connection = DriverManager.getConnection("jdbc:duckdb:");

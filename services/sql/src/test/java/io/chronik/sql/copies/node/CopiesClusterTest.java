@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.scan.ClusterSource;
-import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.CommittedRecords;
+import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.client.Impersonation;
