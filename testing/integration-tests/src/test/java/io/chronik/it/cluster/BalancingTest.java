@@ -56,7 +56,7 @@ class BalancingTest extends ClusterTestBase {
         produced.assertAllThere(cluster);
         try (ManualPage page = ManualPage.of("operations/balancing.md", directory)) {
             page.environment("CHRONIK_BOOTSTRAP", cluster.bootstrap()).replace("orders", topic);
-            page.exempt("chronik start", "the test has started the node");
+            page.exempt("chronik start", "ClusterPagesTest runs it");
             assertThat(page.runAsShown("--status").out()).contains("MOVED       9 partitions");
             rebalanceByHand(page, topic);
             changeReplicationFactors(page, topic);

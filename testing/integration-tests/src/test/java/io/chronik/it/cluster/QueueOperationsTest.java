@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.share.QueueCounts;
 import io.chronik.admin.share.ShareGroupDetails;
-import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.admin.share.ShareGroupLookup;
+import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;

@@ -30,7 +30,9 @@ import java.util.stream.Collectors;
 /// Runs the commands of a page in `docs/` with bash and the distribution's `chronik`.
 ///
 /// A command is a whole `sh` block, or one `$` line of a `console` block. A test names it by a part of its text,
-/// which selects the first such command that has not run yet, or else the last one. Each runs in a shell of its own.
+/// which selects the first such command that has not run yet, or else the last one. A `$ ` before the text and a
+/// newline after it anchor it. Each command runs in a shell of its own.
+///
 /// A test ends with [#assertEveryCommandCovered], so a command that is added to the page must be added to the test.
 public final class ManualPage implements AutoCloseable {
 
@@ -126,12 +128,24 @@ public final class ManualPage implements AutoCloseable {
         return result;
     }
 
-    /// Starts a command that keeps running, such as `chronik start`. Its block must have no other command, so that
-    /// the shell becomes the program and signals reach it.
+    /// The first code block that contains `text`, such as a file to save, with the replacements.
+    public String block(String text) throws IOException {
+        return Pattern.compile("(?s)```\\w*\n(.*?)```")
+                .matcher(Files.readString(page))
+                .results()
+                .map(block -> block.group(1))
+                .filter(block -> block.contains(text))
+                .map(block -> replaced(block.stripIndent()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Starts a block whose last command keeps running, such as `chronik start`. The shell becomes that program, so
+    /// that signals reach it.
     public Service start(String text) {
         List<String> command = new ArrayList<>(List.of("env"));
         environment.forEach((name, value) -> command.add(name + "=" + value));
-        command.addAll(shell("exec " + replaced(select(text).script())));
+        command.addAll(shell(replaced(select(text).script()).replaceFirst("(?s)^(.*[^\\\\]\n)?", "$1exec ")));
         Service service = new Service(programs.resolve("service-" + services.size() + ".log"), command);
         services.add(service);
         return service.start();
@@ -166,8 +180,9 @@ public final class ManualPage implements AutoCloseable {
     }
 
     private List<ShownCommand> containing(String text) {
-        List<ShownCommand> matches =
-                commands.stream().filter(each -> each.script().contains(text)).toList();
+        List<ShownCommand> matches = commands.stream()
+                .filter(each -> ("$ " + each.script() + "\n").contains(text))
+                .toList();
         assertThat(matches).as("commands of %s that contain `%s`", page, text).isNotEmpty();
         return matches;
     }

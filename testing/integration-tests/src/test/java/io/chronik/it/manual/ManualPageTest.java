@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +38,27 @@ class ManualPageTest {
 
     private static ManualPage page(Path directory) throws IOException {
         return new ManualPage(Files.writeString(directory.resolve("page.md"), PAGE), directory);
+    }
+
+    @Test
+    void aTestFollowsEveryPageThatHasCommands() throws IOException {
+        Path docs = Path.of("../../docs");
+        StringBuilder tests = new StringBuilder();
+        for (Path source : files(Path.of("src/test/java"), ".java")) tests.append(Files.readString(source));
+        for (Path page : files(docs, ".md")) {
+            String name = docs.relativize(page).toString();
+            if (name.matches("(reference|design|contributing)/.*")) continue;
+            if (!ShownCommand.parse(Files.readAllLines(page)).isEmpty())
+                assertThat(tests.indexOf("(\"" + name + '"'))
+                        .as("a test of %s", name)
+                        .isPositive();
+        }
+    }
+
+    private static List<Path> files(Path directory, String suffix) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.toString().endsWith(suffix)).toList();
+        }
     }
 
     @Test

@@ -1,13 +1,17 @@
 package io.chronik.it.manual;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.Ports;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,11 +36,24 @@ class TaskPagesTest {
     private Path directory;
 
     private NodeProcess node;
+    private HttpServer embeddings;
 
     @BeforeEach
-    void startNode() {
+    void startNode() throws IOException {
+        embeddings = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        embeddings.createContext("/", exchange -> {
+            byte[] body = "{\"data\": [{\"index\": 0, \"embedding\": [0.6, 0.8]}]}".getBytes(UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        embeddings.start();
         node = Nodes.quick(NodeProcess.in(directory.resolve("node")))
                 .set("chronik.sql.postgres.listener", "127.0.0.1:" + postgresPort)
+                .set(
+                        "chronik.search.embedding.url",
+                        "http://127.0.0.1:" + embeddings.getAddress().getPort())
+                .set("chronik.search.embedding.model", "constant")
                 .start();
         environment.put("CHRONIK_BOOTSTRAP", node.bootstrap());
     }
@@ -44,6 +61,7 @@ class TaskPagesTest {
     @AfterEach
     void stopNode() {
         node.close();
+        embeddings.stop(0);
     }
 
     @Test
@@ -53,13 +71,16 @@ class TaskPagesTest {
         assertThat(chronik("consume sales-copy -e -o text")).isEqualTo(chronik("consume sales -e -o text"));
 
         follow("schema-registry.md", page -> {
-            page.exempt("old-registry", "it needs another registry");
             for (String step : List.of("> order.avsc", "register", "--schema", "consume", "> order2.avsc"))
                 page.runAsShown(step);
             page.runAsShown("schema check", 1);
             for (String step : List.of("> order3.avsc", "register", "action=log", "action=reject"))
                 page.runAsShown(step);
             page.runAsShown("not Avro", 1);
+            try (NodeProcess old = NodeProcess.in(directory.resolve("old")).start()) {
+                page.replace("old-registry:8081", old.httpAddress()).run("schema import");
+                assertThat(page.run("READONLY").out()).contains("READONLY");
+            }
             enableAcls();
         });
     }
@@ -70,11 +91,10 @@ class TaskPagesTest {
 
         follow("console.md", page -> assertThat(page.run("consume").out()).contains("declined"));
         follow("sql/postgresql.md", page -> {
-            page.exempt("chronik start", "the test starts the node, on free ports")
-                    .environment("PGPORT", postgresPort);
+            page.exempt("chronik start", "OperationPagesTest runs it").environment("PGPORT", postgresPort);
             assertThat(page.run("psql").out()).contains("demo-payments");
         });
-        follow("search.md", page -> page.exempt("tickets", "it needs an embedding endpoint"));
+        follow("search.md", _ -> {});
         enableAcls();
         follow("sql.md", _ -> {});
         assertThat(directory.resolve("payments.parquet")).isNotEmptyFile();
@@ -91,7 +111,16 @@ class TaskPagesTest {
                 Files.readString(Path.of("../../docs/apply.md"))
                         .split("```(yaml)?", -1)[1]
                         .stripIndent());
-        follow("apply.md", page -> page.exempt("old.properties", "it needs a second cluster"));
+        follow("apply.md", page -> {
+            page.exempt("old.properties", "it runs below, after the others");
+        });
+        try (NodeProcess other = NodeProcess.in(directory.resolve("other")).start();
+                ManualPage page = ManualPage.of("apply.md", directory)) {
+            Files.copy(directory.resolve("chronik-security/admin.properties"), directory.resolve("old.properties"));
+            Files.writeString(directory.resolve("new.properties"), "bootstrap.servers=" + other.bootstrap());
+            page.run("old.properties");
+            assertThat(directory.resolve("passwords")).isNotEmptyDirectory();
+        }
         follow("production.md", _ -> {});
         follow("limits.md", _ -> {});
         chronik("topic create customers -c cleanup.policy=compact");
@@ -101,7 +130,7 @@ class TaskPagesTest {
             page.runAsShown("can ann read");
             page.runAsShown("can ann write", 1);
         });
-        follow("security/certificates.md", page -> page.exempt("security admit", "it needs an expired node"));
+        follow("security/certificates.md", page -> page.replace("/var/lib/chronik", directory + "/admitted"));
     }
 
     /// Runs `firstSteps`, and then the other commands of the page.

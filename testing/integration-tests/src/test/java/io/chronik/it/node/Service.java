@@ -22,7 +22,18 @@ public final class Service implements AutoCloseable {
 
     /// A `main` of `classPath`.
     public static Service java(Path log, String classPath, String mainClass, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
+        List<String> command = new ArrayList<>(javaCommand(classPath, mainClass));
+        command.addAll(List.of(arguments));
+        return new Service(log, command);
+    }
+
+    /// A bash script that becomes that `main`, with the script's arguments.
+    public static String javaScript(String classPath, String mainClass) {
+        return "exec '" + String.join("' '", javaCommand(classPath.strip(), mainClass)) + "' \"$@\"";
+    }
+
+    private static List<String> javaCommand(String classPath, String mainClass) {
+        return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
@@ -32,9 +43,7 @@ public final class Service implements AutoCloseable {
                 "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
                 "-cp",
                 classPath,
-                mainClass));
-        command.addAll(List.of(arguments));
-        return new Service(log, command);
+                mainClass);
     }
 
     public Service start() {
@@ -71,14 +80,19 @@ public final class Service implements AutoCloseable {
         }
     }
 
-    /// The last lines that it printed.
-    public String tail() {
+    /// Everything that it has printed.
+    public String output() {
         try {
-            List<String> lines = Files.readAllLines(log);
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size()));
+            return Files.readString(log);
         } catch (IOException e) {
             return e.toString();
         }
+    }
+
+    /// The last lines that it printed.
+    public String tail() {
+        List<String> lines = output().lines().toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size()));
     }
 
     @Override

@@ -48,7 +48,7 @@ class LostMajorityTest {
     private final ManualPage page = ManualPage.of("operations/disaster-recovery.md", directory)
             .replace("/var/lib/chronik", survivor.dataDir().toString())
             .environment("CHRONIK_BOOTSTRAP", survivor.bootstrap())
-            .exempt("chronik start", "the test starts the nodes with their own addresses");
+            .exempt("chronik start", "ClusterPagesTest runs it");
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
     @AfterEach

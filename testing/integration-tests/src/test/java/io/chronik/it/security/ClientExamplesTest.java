@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.harness.Deadline;
 import io.chronik.it.files.OtherClients;
+import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -45,8 +46,10 @@ class ClientExamplesTest {
     void eachExampleProducesAndConsumesInPlaintextAndThenWithTlsAndScram() throws Exception {
         Map<String, List<String>> programs = programs();
         try (NodeProcess node =
-                Nodes.quick(NodeProcess.in(directory.resolve("node"))).start()) {
+                        Nodes.quick(NodeProcess.in(directory.resolve("node"))).start();
+                ManualPage page = ManualPage.of("clients.md", directory)) {
             // Given
+            page.environment("CHRONIK_BOOTSTRAP", node.bootstrap()).run("topic create");
             for (String language : programs.keySet())
                 SecurityCommands.chronik("topic create greetings-" + language + " -b " + node.bootstrap())
                         .expectSuccess();
@@ -56,16 +59,9 @@ class ClientExamplesTest {
             assertThatEachReadsItsRecordAt(0, programs, environment);
 
             // Given a cluster that rejects plaintext
-            Path files = directory.resolve("security");
-            SecurityCommands commands = new SecurityCommands(files, node);
-            commands.security("init").expectSuccess();
-            String password = SecurityCommands.field(commands.security("user set ann --generate -o json"), "password");
-            commands.security("acl add ann read,write topic:greetings --pattern prefixed")
-                    .expectSuccess();
-            commands.security("acl add ann read group:example- --pattern prefixed")
-                    .expectSuccess();
-            commands.security("finish").expectSuccess();
-            environment.put("CA_FILE", files.resolve("authority.pem").toString());
+            String password = SecurityCommands.generatedPassword(page.run("security init"));
+            page.assertEveryCommandCovered();
+            environment.put("CA_FILE", directory + "/chronik-security/authority.pem");
             environment.put("SASL_USERNAME", "ann");
             environment.put("SASL_PASSWORD", password);
 

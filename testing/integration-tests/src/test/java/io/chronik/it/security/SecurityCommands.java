@@ -73,6 +73,11 @@ public record SecurityCommands(Path files, Node node) {
                 .out();
     }
 
+    /// The password that `user set --generate` has printed for people.
+    public static String generatedPassword(Command.Result result) {
+        return result.out().replaceFirst("(?s).*\nPASSWORD +(\\S+).*", "$1");
+    }
+
     static String field(Command.Result result, String name) {
         return result.expectSuccess().out().replaceFirst("(?s).*\"" + name + "\":\"([^\"]*)\".*", "$1");
     }

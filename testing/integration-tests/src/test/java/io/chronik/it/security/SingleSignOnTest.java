@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.base.Principals;
 import io.chronik.commands.client.LoginTokenHandler;
 import io.chronik.harness.Deadline;
+import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -51,6 +52,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class SingleSignOnTest {
     private static final List<String> GROUPS =
             Stream.generate(() -> UUID.randomUUID().toString()).limit(300).toList();
+    private static final String BROWSER = "curl -sL --noproxy 127.0.0.1";
+
     /// What each route's response contains.
     private static final Map<String, String> ROUTES = Map.of(
             "/v1/topics/sales/records",
@@ -185,6 +188,22 @@ class SingleSignOnTest {
     }
 
     @Test
+    void theManualsCommandsCheckAndUseALogin(@TempDir Path home) {
+        try (ManualPage page = ManualPage.of("security/single-sign-on.md", home)) {
+            page.replace("kafka.example.com:8080", node.httpAddress())
+                    .replace("authority.pem", authority.toString())
+                    .environment("CHRONIK_LOGIN_DIR", home.resolve("logins").toString())
+                    .environment("BROWSER", BROWSER)
+                    .environment("CHRONIK_COMMAND_CONFIG", administrator.files() + "/admin.properties");
+            assertThat(page.run("oidc check").out()).contains("ACCEPTED");
+
+            page.environment("CHRONIK_COMMAND_CONFIG", "");
+            assertThat(page.run("chronik login").out()).contains("User:sso:ann", GROUPS.getLast());
+            page.assertEveryCommandCovered();
+        }
+    }
+
+    @Test
     void aReinstatedUsersDeadLettersDoNotGetItsOldGroupsBack() throws Exception {
         // Given
         administrator
@@ -282,11 +301,7 @@ class SingleSignOnTest {
     private static Command.Result chronik(String line) {
         return Command.run(
                 Deadline.get(),
-                Map.of(
-                        "CHRONIK_LOGIN_DIR",
-                        directory.resolve("logins").toString(),
-                        "BROWSER",
-                        "curl -sL --noproxy 127.0.0.1"),
+                Map.of("CHRONIK_LOGIN_DIR", directory.resolve("logins").toString(), "BROWSER", BROWSER),
                 "",
                 Stream.concat(NodeProcess.chronik().stream(), Stream.of(line.split(" ")))
                         .toList());

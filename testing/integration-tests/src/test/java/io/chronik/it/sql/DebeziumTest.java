@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 /// Follows `docs/debezium.md` with its own files, while rows change. PostgreSQL judges whether each cell is its value.
 @Tag("ecosystem")
 class DebeziumTest {
-    private static final Path PAGE = Path.of("../../docs/debezium.md");
     private static final String TOPIC = "shop.public.items";
     private static final String LATEST = "latest.\"" + TOPIC + "\"";
 
@@ -77,6 +75,9 @@ class DebeziumTest {
     @AutoClose
     private final SqlNode node = new SqlNode();
 
+    @AutoClose
+    private final ManualPage page = ManualPage.of("debezium.md", directory);
+
     @Test
     void theLatestRecordsAndTheIcebergTableEqualTheSourceTable() throws Exception {
         try (Connection database = DriverManager.getConnection(
@@ -85,23 +86,24 @@ class DebeziumTest {
                 Connection chronik = node.connect("")) {
             // Given
             sql.execute(
-                    "CREATE TYPE mood AS ENUM ('sad', 'glad'); CREATE TABLE items (id integer PRIMARY KEY, large text, stock integer DEFAULT 5"
+                    "CREATE TYPE mood AS ENUM ('sad', 'glad'); CREATE TABLE items (id integer PRIMARY KEY, large text, stock integer DEFAULT 5, price integer"
                             + IntStream.range(0, COLUMNS.size())
                                     .mapToObj(i -> ", c" + i + " " + type(i))
                                     .collect(Collectors.joining())
                             + ")");
-            sql.execute(blocks("sql").getFirst());
+            sql.execute(page.block("CREATE PUBLICATION"));
             change(database, 100);
             sql.execute(
                     "UPDATE items SET stock = NULL, large = (SELECT string_agg(md5(n::text), '') FROM generate_series(1, 500) n) WHERE id < 5");
 
             // When
-            try (Service worker = worker().start()) {
+            try (Service worker = startWorker()) {
                 change(database, 300);
                 Awaitility.await("the snapshot")
                         .ignoreExceptions()
                         .until(() ->
                                 !node.query("SELECT id FROM " + LATEST).rows().isEmpty());
+                page.runRestAsShown();
                 enableIcebergTable();
                 for (int round = 1; round <= 3; round++) {
                     change(database, 200);
@@ -130,33 +132,21 @@ class DebeziumTest {
         return COLUMNS.get(column).getFirst();
     }
 
-    private static List<String> blocks(String language) throws IOException {
-        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(PAGE))
-                .results()
-                .map(block -> block.group(1).stripIndent())
-                .toList();
-    }
-
-    private Service worker() throws IOException {
+    private Service startWorker() throws IOException {
         OtherClients.install("debezium");
-        List<String> files = blocks("properties");
-        Path worker = Files.writeString(
+        page.environment("CHRONIK_BOOTSTRAP", node.process().bootstrap())
+                .replace("127.0.0.1:9092", node.process().bootstrap())
+                .replace("8083", String.valueOf(Ports.free(1)))
+                .replace("5432", String.valueOf(server.port()))
+                .program(
+                        "connect-standalone.sh",
+                        Service.javaScript(
+                                OtherClients.classPath("debezium"), "org.apache.kafka.connect.cli.ConnectStandalone"));
+        Files.writeString(
                 directory.resolve("worker.properties"),
-                files.getFirst()
-                        .replace("127.0.0.1:9092", node.process().bootstrap())
-                        .replace("8083", String.valueOf(Ports.free(1)))
-                        .replace(
-                                "connect.offsets",
-                                directory.resolve("connect.offsets") + "\nplugin.discovery=service_load"));
-        Path connector = Files.writeString(
-                directory.resolve("shop.properties"), files.getLast().replace("5432", String.valueOf(server.port())));
-        return Service.java(
-                directory.resolve("worker.log"),
-                OtherClients.classPath("debezium"),
-                "org.apache.kafka.connect.cli.ConnectStandalone",
-                worker.toString(),
-                connector.toString());
+                page.block("bootstrap.servers") + "\nplugin.discovery=service_load");
+        Files.writeString(directory.resolve("shop.properties"), page.block("connector.class"));
+        return page.start("connect-standalone.sh");
     }
 
     /// Inserts, updates and deletes rows. The first five stay.
@@ -180,8 +170,8 @@ class DebeziumTest {
     }
 
     private void enableIcebergTable() {
-        try (ManualPage page = ManualPage.of("iceberg.md", directory)) {
-            page.environment("CHRONIK_BOOTSTRAP", node.process().bootstrap())
+        try (ManualPage iceberg = ManualPage.of("iceberg.md", directory)) {
+            iceberg.environment("CHRONIK_BOOTSTRAP", node.process().bootstrap())
                     .replace("enable=true", "enable=true --config chronik.iceberg.commit.interval.ms=200")
                     .run("mode=latest");
         }

@@ -32,7 +32,7 @@ class TieredStoragePageTest {
             page.environment("CHRONIK_BOOTSTRAP", node.bootstrap())
                     .replace("/tmp/chronik-store", store.toString())
                     .replace("seq 1000000", "seq 400000")
-                    .exempt("chronik start", "the test starts the node, on free ports");
+                    .exempt("chronik start", "OperationPagesTest runs it");
             page.runAsShown("storage check");
             page.run("topic create");
             page.run("produce");

@@ -3,6 +3,7 @@ package io.chronik.it.tools;
 import io.chronik.harness.Deadline;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Prerequisites;
+import io.chronik.it.node.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,21 +12,26 @@ import java.util.List;
 import java.util.Map;
 
 /// Runs the tools of Kafka, each as a process of its own.
-final class KafkaTools {
+public final class KafkaTools {
     private static final Path INSTALL = Path.of("tools", "install.sh").toAbsolutePath();
 
     private final Path directory;
     private String classPath = "";
 
     /// `directory` has room for an archive of their classes.
-    KafkaTools(Path directory) {
+    public KafkaTools(Path directory) {
         this.directory = directory;
     }
 
     /// Ends the test as not run where there is no way to get the tools, except in CI.
-    void install() throws IOException {
+    public void install() throws IOException {
         Path file = Path.of(Prerequisites.install("Kafka's tools", INSTALL.toString()));
         classPath = Files.readString(file).strip();
+    }
+
+    /// A bash script that runs a tool.
+    public String script(String mainClass) {
+        return Service.javaScript(classPath, mainClass);
     }
 
     Command.Result run(String input, String mainClass, String... arguments) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.harness.Deadline;
 import io.chronik.it.files.OtherClients;
+import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
@@ -83,8 +84,14 @@ class StreamsToolsTest {
         assertThat(kafka("--describe", "--group", GROUP, "--members")).contains("ACTIVE", "StreamThread-1");
         assertThat(kafka("--describe", "--group", GROUP, "--offsets")).containsPattern("counts +text +0 +0");
         assertThat(kafka("--describe", "--group", GROUP, "--topology")).contains("KSTREAM-SOURCE-0000000000");
-        assertThat(chronik("describe", GROUP)).containsPattern("TYPE +Streams").contains("0_0,1_0");
-        assertThat(chronik("topology", GROUP)).containsPattern("1 +store +counts");
+        try (ManualPage page = ManualPage.of("streams.md", directory)) {
+            page.environment("CHRONIK_BOOTSTRAP", node.bootstrap()).replace("wordcount", GROUP);
+            assertThat(page.run("group describe").out())
+                    .containsPattern("TYPE +Streams")
+                    .contains("0_0,1_0")
+                    .containsPattern("1 +store +counts");
+            page.assertEveryCommandCovered();
+        }
         assertThat(chronik("timeline", GROUP)).contains("joined", "Internal topics are missing");
     }
 

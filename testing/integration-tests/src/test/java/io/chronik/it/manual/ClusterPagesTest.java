@@ -1,0 +1,134 @@
+package io.chronik.it.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.chronik.it.node.Cli;
+import io.chronik.it.node.Service;
+import io.chronik.it.node.TempDirs;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Runs the commands that start, grow, repair and shrink a cluster.
+@Tag("cluster")
+class ClusterPagesTest {
+    private static final String ELSEWHERE = "OperationPagesTest runs it";
+
+    private final Path directory = TempDirs.create("chronik-it-cluster-pages");
+    private final Machines machines = new Machines(directory);
+    private final ManualPage cluster = machines.open("cluster.md");
+    private final ManualPage troubleshooting = machines.open("troubleshooting.md");
+    private final ManualPage replace = machines.open("operations/replace.md");
+    private final Map<Integer, Service> nodes = new HashMap<>();
+
+    @AfterEach
+    void stop() {
+        machines.close();
+        TempDirs.delete(directory);
+    }
+
+    @Test
+    void aClusterIsBootstrappedRepairedGrownAndShrunk() {
+        bootstrap();
+        restartWithANewDisk();
+        replaceAMachine();
+
+        cluster.exempt("--dry-run", ELSEWHERE).assertEveryCommandCovered();
+        replace.exempt("scrub skip", ELSEWHERE).assertEveryCommandCovered();
+        troubleshooting.exempt("transactions", ELSEWHERE).exempt("dump", ELSEWHERE);
+        troubleshooting.exempt("--unclean", "aPartitionWithoutItsIsrGetsALeader runs it");
+        troubleshooting.assertEveryCommandCovered();
+    }
+
+    @Test
+    void aPartitionWithoutItsIsrGetsALeader() {
+        // Given a partition whose only running replica has left the ISR
+        for (int id = 1; id <= 3; id++) start(id);
+        nodes.values().forEach(Machines::ready);
+        chronik("topic create orders -p 1 -r 2 -c min.insync.replicas=1");
+        chronik("topic reassign orders -p 0 --nodes 3,2");
+        await().untilAsserted(() -> assertThat(chronik("topic describe orders")).contains("3,2"));
+        node(2).stop();
+        await().untilAsserted(
+                        () -> assertThat(cluster.run("chronik node list").out()).contains("fenced"));
+        node(3).kill();
+        node(2).start();
+        await().untilAsserted(() -> troubleshooting.run("chronik health", 1));
+
+        // When
+        await().untilAsserted(() -> troubleshooting.run("--unclean"));
+
+        // Then
+        await().untilAsserted(() ->
+                assertThat(troubleshooting.run("chronik health").out()).contains("degraded"));
+    }
+
+    private void bootstrap() {
+        start(1);
+        await().untilAsserted(() -> troubleshooting.runAsShown("readyz"));
+        start(2);
+        start(3);
+        nodes.values().forEach(Machines::ready);
+        await().untilAsserted(() -> cluster.runAsShown("chronik node list"));
+        chronik("topic create orders old-orders -p 3");
+        cluster.run("until chronik health");
+    }
+
+    private void restartWithANewDisk() {
+        cluster.runAsShown("node check");
+        node(3).stop();
+        await().untilAsserted(() -> cluster.runAsShown("$ chronik health\n"));
+        TempDirs.delete(machines.dataDir(3));
+        node(3).start();
+        replace.run("until chronik health");
+        replace.run("scrub start");
+        assertThat(troubleshooting.run("chronik health").out()).startsWith("healthy");
+        assertThat(troubleshooting.run("node disk").out()).contains("orders");
+    }
+
+    private void replaceAMachine() {
+        nodes.put(4, Machines.ready(machines.start(cluster, 4, "--join")));
+        await().untilAsserted(() -> cluster.run("add-voter"));
+
+        Service command = cluster.start("node decommission");
+        await().untilAsserted(() -> assertThat(command.output()).contains("has no replicas left: stop its process"));
+        node(3).stop();
+        await().untilAsserted(() -> assertThat(command.output()).contains("node 3 removed"));
+
+        // A dead node, which the other pages' commands have added
+        ManualPage balancing = machines.open("operations/balancing.md").replace("node1", machines.address(1));
+        Machines.ready(machines.start(balancing.replace("--node-id 4", "--node-id 5"), 5, "--join"));
+        ManualPage recovery = machines.open("operations/disaster-recovery.md")
+                .replace("--node-id 4", "--node-id 6")
+                .replace("/var/lib/chronik", machines.dataDir(6).toString());
+        Machines.ready(machines.start(recovery, 6, "--join")).kill();
+        assertThat(replace.replace("decommission 3", "decommission 6")
+                        .run("decommission")
+                        .out())
+                .contains("node 6 removed");
+
+        troubleshooting.run("node drain");
+        assertThat(chronik("topic list")).doesNotContain("old-orders");
+    }
+
+    private void start(int id) {
+        cluster.replace("--node-id 1", "--node-id " + id)
+                .replace("--listen 10.0.0.1", "--listen " + machines.address(id));
+        nodes.put(id, machines.start(cluster, id, "--cluster"));
+    }
+
+    private Service node(int id) {
+        return Objects.requireNonNull(nodes.get(id));
+    }
+
+    private String chronik(String line) {
+        return Cli.run((line + " -b " + machines.address(1) + ":9092").split(" "))
+                .expectSuccess()
+                .out();
+    }
+}
