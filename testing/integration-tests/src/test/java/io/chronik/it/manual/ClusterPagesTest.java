@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.it.node.Cli;
+import io.chronik.it.node.Clients;
 import io.chronik.it.node.Service;
 import io.chronik.it.node.TempDirs;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,9 +54,13 @@ class ClusterPagesTest {
         // Given a partition whose only running replica has left the ISR
         for (int id = 1; id <= 3; id++) start(id);
         nodes.values().forEach(Machines::ready);
-        chronik("topic create orders -p 1 -r 2 -c min.insync.replicas=1");
-        chronik("topic reassign orders -p 0 --nodes 3,2");
-        await().untilAsserted(() -> assertThat(chronik("topic describe orders")).contains("3,2"));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", machines.address(1) + ":9092"))) {
+            var topic = new NewTopic("orders", Map.of(0, List.of(3, 2))).configs(Map.of("min.insync.replicas", "1"));
+            await().ignoreExceptions()
+                    .untilAsserted(
+                            () -> Clients.get(admin.createTopics(List.of(topic)).all()));
+        }
+        cluster.run("until chronik health");
         node(2).stop();
         await().untilAsserted(
                         () -> assertThat(cluster.run("chronik node list").out()).contains("fenced"));
@@ -88,7 +96,7 @@ class ClusterPagesTest {
         replace.run("until chronik health");
         replace.run("scrub start");
         assertThat(troubleshooting.run("chronik health").out()).startsWith("healthy");
-        assertThat(troubleshooting.run("node disk").out()).contains("orders");
+        assertThat(troubleshooting.run("node disk").out()).contains("FULL-IN", "ON NODE 3");
     }
 
     private void replaceAMachine() {

@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,6 +46,7 @@ public final class ManualPage implements AutoCloseable {
     private final Map<String, String> replacements = new TreeMap<>();
     private final Map<String, String> environment = new TreeMap<>();
     private final List<Service> services = new ArrayList<>();
+    private Supplier<Duration> timeout = Deadline::get;
 
     ManualPage(Path page, Path workDirectory) throws IOException {
         this.page = page;
@@ -74,6 +77,12 @@ public final class ManualPage implements AutoCloseable {
 
     public ManualPage environment(String name, String value) {
         environment.put(name, value);
+        return this;
+    }
+
+    /// Gives each command this long, instead of the tests' deadline.
+    public ManualPage timeout(Duration limit) {
+        timeout = () -> limit;
         return this;
     }
 
@@ -158,7 +167,7 @@ public final class ManualPage implements AutoCloseable {
     }
 
     private Command.Result run(ShownCommand command, int exitCode) {
-        Command.Result result = Command.run(Deadline.get(), environment, "", shell(replaced(command.script())));
+        Command.Result result = Command.run(timeout.get(), environment, "", shell(replaced(command.script())));
         assertThat(result.exitCode())
                 .as("the exit code of %s, which printed:\n%s\n%s", where(command), result.out(), result.err())
                 .isEqualTo(exitCode);

@@ -47,7 +47,7 @@ class OperationPagesTest {
         chronik("topic create orders payroll -p 1 -c segment.ms=1");
         long nowMs = System.currentTimeMillis();
         try (var producer = Clients.producer(node, "client.id", "shop");
-                var consumer = Clients.consumer(node, "group.id", "billing")) {
+                var consumer = Clients.consumer(node, "group.id", "billing", "client.id", "invoices")) {
             for (int i = 0; i < 10; i++) {
                 long ageMs = Duration.ofHours(i < 4 ? 2 : 0).toMillis();
                 Clients.get(producer.send(new ProducerRecord<>("orders", 0, nowMs - ageMs, "key", "value")));
@@ -129,7 +129,7 @@ class OperationPagesTest {
         page.run("scrub skip");
 
         // Then
-        assertThat(chronik("consume orders -e -o text").lines()).hasSize(1_510);
+        assertThat(values("orders")).hasSize(1_510).doesNotContain("record 1500.");
     }
 
     private Path firstSegment() throws IOException {
@@ -211,7 +211,8 @@ class OperationPagesTest {
 
         // Then
         for (String topic : List.of("orders-copy", "orders-before"))
-            assertThat(chronik("consume " + topic + " -n 1 -o text")).contains("NO");
+            await().untilAsserted(() ->
+                    assertThat(values(topic)).singleElement().asString().contains("NO"));
     }
 
     @Test
@@ -239,7 +240,7 @@ class OperationPagesTest {
             Machines.ready(machines.start(page, 1, "tar xzf"));
             page.run("generate compose");
 
-            assertThat(directory.resolve("compose.yaml")).content().contains("image: chronik");
+            assertThat(directory.resolve("compose.yaml")).content().contains("chronik-3:");
             page.exempt("apt install", "packaging/test/deb installs the package with dpkg")
                     .exempt("systemctl", "packaging/test/deb runs it")
                     .exempt("docker", "it needs a container engine; packaging/test/image runs the image without one")
@@ -251,6 +252,14 @@ class OperationPagesTest {
         ManualPage page = ManualPage.of(name, directory).environment("CHRONIK_BOOTSTRAP", node.bootstrap());
         pages.add(page);
         return page;
+    }
+
+    private List<String> values(String topic) {
+        List<String> values = new ArrayList<>();
+        try (var consumer = Clients.consumer(node)) {
+            Clients.readAll(consumer, topic, record -> values.add(record.value()));
+        }
+        return values;
     }
 
     private String chronik(String line) {

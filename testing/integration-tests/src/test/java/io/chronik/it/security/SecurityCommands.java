@@ -75,7 +75,7 @@ public record SecurityCommands(Path files, Node node) {
 
     /// The password that `user set --generate` has printed for people.
     public static String generatedPassword(Command.Result result) {
-        return result.out().replaceFirst("(?s).*\nPASSWORD +(\\S+).*", "$1");
+        return result.out().replaceFirst("(?s).*SCRAM-SHA-512 +(\\S+).*", "$1");
     }
 
     static String field(Command.Result result, String name) {
