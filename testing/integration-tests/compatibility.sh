@@ -45,14 +45,13 @@ HEAD
 `ApiMatrixTest` sends each version of each API as raw bytes to a running node. It sends one request that succeeds and, if the version
 has a field that can be invalid, one that fails. `testing/integration-tests/compatibility.sh` generates this table from the results.
 
-| Key | API | Versions | Tested success | Tested error |
-|---|---|---|---|---|
+| Key | API | Versions |
+|---|---|---|
 HEAD
   awk -F'\t' '
     { key = $1 + 0; name[key] = $2; v = $3 + 0
       if (!(key in low) || v < low[key]) low[key] = v
-      if (!(key in high) || v > high[key]) high[key] = v
-      if ($4 == "success") good[key] = $5; else bad[key] = $5 }
+      if (!(key in high) || v > high[key]) high[key] = v }
     END { for (k = 0; k < 200; k++) if (k in name)
-      printf "| %d | %s | %d-%d | %s | %s |\n", k, name[k], low[k], high[k], good[k], bad[k] }' "$matrix"
+      printf "| %d | %s | %d-%d |\n", k, name[k], low[k], high[k] }' "$matrix"
 } >../../docs/contributing/protocol.md
