@@ -18,45 +18,45 @@ class HoldRankingTest {
 
     @Test
     void theLargestYieldUntilTheyFreeEnough() {
-        assertThat(yielding(0, 60, 70, 50, 55, 50)).containsExactly(0, 1);
+        assertThat(yielding(0, held(60, 70, 50, 55, 50))).containsExactly(0, 1);
     }
 
     @Test
     void aChosenHoldStaysChosenWhenAnotherOvertakesIt() {
-        assertThat(yielding(90, 80, 70, 70)).containsExactly(0);
+        assertThat(yielding(90, held(80, 70, 70))).containsExactly(0);
 
-        assertThat(yielding(80, 80, 90, 85)).containsExactly(0);
+        assertThat(yielding(80, held(80, 90, 85))).containsExactly(0);
     }
 
     @Test
     void aChosenHoldThatIsNearlyReleasedIsSpared() {
-        assertThat(yielding(90, 80, 70, 70)).containsExactly(0);
+        assertThat(yielding(90, held(80, 70, 70))).containsExactly(0);
 
-        assertThat(yielding(90, 5, 70, 70)).containsExactly(1);
+        assertThat(yielding(90, held(5, 70, 70))).containsExactly(1);
     }
 
     @Test
     void theChoiceOfAnotherDiskGoesFirst() {
         ranking.prefer(id(2), nowMs);
 
-        assertThat(yielding(90, 80, 70, 70)).containsExactly(2);
+        assertThat(yielding(90, held(80, 70, 70))).containsExactly(2);
     }
 
     @Test
     void noneYieldsToFilesThatAreBeingDeletedUnlessTheDiskStaysFull() {
-        assertThat(yielding(90, 70, 70, 80)).containsExactly(2);
+        assertThat(yielding(90, held(70, 70, 80))).containsExactly(2);
 
-        assertThat(yielding(90, 70, 70)).isEmpty();
+        assertThat(yielding(90, held(70, 70))).isEmpty();
         nowMs += 11_000;
-        assertThat(yielding(90, 70, 70)).containsExactly(0);
+        assertThat(yielding(90, held(70, 70))).containsExactly(0);
     }
 
     @Test
     void aHoldThatNeverYieldsDoesNotProtectTheOthersForEver() {
-        assertThat(yielding(90, 80, 70, 60)).containsExactly(0);
+        assertThat(yielding(90, held(80, 70, 60))).containsExactly(0);
 
         nowMs += 901_000;
-        assertThat(yielding(90, 80, 70, 60)).containsExactly(0, 1);
+        assertThat(yielding(90, held(80, 70, 60))).containsExactly(0, 1);
     }
 
     @Test
@@ -69,8 +69,11 @@ class HoldRankingTest {
         return new Assignment(List.of(1, 2, 3), List.of(1, 2), 1, 0, 0, -1, null, addingCount, false, false);
     }
 
-    /// `heldBytes` is by partition.
-    private List<Integer> yielding(long freeBytes, long... heldBytes) {
+    private static long[] held(long... bytesByPartition) {
+        return bytesByPartition;
+    }
+
+    private List<Integer> yielding(long freeBytes, long[] heldBytes) {
         Map<TopicIdPartition, HoldRanking.Held> all = new HashMap<>();
         for (int i = 0; i < heldBytes.length; i++)
             all.put(id(i), new HoldRanking.Held(id(i), heldBytes[i], heldBytes[i], true));
