@@ -56,7 +56,7 @@ public final class SignOnRoutes {
             List<String> groups,
             long expiresMs,
             Optional<String> logoutUrl,
-            LoginEndpoints cluster) {}
+            ClusterAccess cluster) {}
 
     /// @param login absent until the user has confirmed the code
     private record DevicePoll(boolean slowDown, Optional<SsoLogin> login) {}
@@ -210,7 +210,7 @@ public final class SignOnRoutes {
                     List.copyOf(Principals.groups(done.user())),
                     login.expiresMs(),
                     done.logoutUrl(),
-                    LoginEndpoints.of(node.get(), call.request().client()));
+                    ClusterAccess.of(node.get(), call.request().client()));
         } catch (ApiException e) {
             throw new HttpError(e instanceof RetriableException ? 503 : 403, String.valueOf(e.getMessage()));
         }

@@ -20,7 +20,7 @@ import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.copy.Copier;
-import io.chronik.tiers.copy.CopyStatus;
+import io.chronik.tiers.copy.UploadStatus;
 import io.chronik.tiers.store.TierPart;
 import io.chronik.tiers.store.WriteAccess;
 import java.util.ArrayList;
@@ -184,7 +184,7 @@ public final class NodeBackup implements TierPart {
     private NodeProgress progress(boolean hurry) {
         askedNs = System.nanoTime();
         if (hurry) copier.hurry(clock.nowMs());
-        List<CopyStatus> copies = settings.enabled() ? copier.status() : List.of();
+        List<UploadStatus> copies = settings.enabled() ? copier.status() : List.of();
         List<NodeProgress.Copy> partitions = copies.stream()
                 .map(copy -> new NodeProgress.Copy(
                         copy.partition().topicId(), copy.partition().partition(), copy.endOffset(), copy.completeMs()))

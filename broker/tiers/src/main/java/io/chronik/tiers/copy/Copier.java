@@ -199,7 +199,7 @@ public final class Copier implements AutoCloseable {
     }
 
     /// The partitions that this node leads, and that are backed up or have a copy. A new one appears within a tick.
-    public List<CopyStatus> status() {
+    public List<UploadStatus> status() {
         return published.stream()
                 .flatMap(partition -> partition.health().status().stream())
                 .toList();

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// How far the copy of a [LedPartition] is behind, and why. Owned by the copier's lane, except for [#status()]. The
-/// times and their -1 are those of [CopyStatus].
+/// times and their -1 are those of [UploadStatus].
 final class CopyHealth {
     private final Copier.Ports ports;
     private final ReadOnlyReplica partition;
@@ -19,7 +19,7 @@ final class CopyHealth {
     private long dueSinceMs = -1;
     private @Nullable String failure;
     private long backoffMs;
-    private volatile @Nullable CopyStatus status;
+    private volatile @Nullable UploadStatus status;
     private volatile long completeMs = -1;
 
     CopyHealth(Copier.Ports ports, ReadOnlyReplica partition, int leaderEpoch) {
@@ -29,7 +29,7 @@ final class CopyHealth {
     }
 
     /// Empty until the first plan. Any thread.
-    Optional<CopyStatus> status() {
+    Optional<UploadStatus> status() {
         long complete = completeMs; // Read first, so that the end offset is no older.
         return Optional.ofNullable(status).map(published -> published.withCompleteMs(complete));
     }
@@ -52,7 +52,7 @@ final class CopyHealth {
 
     void onSeen(PartitionView view, RemoteLog log, long copiedEnd, long nowMs, long wallMs) {
         backlog.onSeen(view.lastStableOffset(), view.highWatermark(), copiedEnd, nowMs, wallMs);
-        CopyStatus published = status;
+        UploadStatus published = status;
         if (published != null && published.endOffset() != log.endOffset()) publish(log);
         completeMs = backlog.completeMs();
     }
@@ -89,7 +89,7 @@ final class CopyHealth {
 
     void publish(RemoteLog log) {
         long pendingMs = pendingBytes == 0 ? -1 : pendingMs(ports.lane().nowMs());
-        status = new CopyStatus(
+        status = new UploadStatus(
                 partition.id(),
                 leaderEpoch,
                 log.mode(),

@@ -27,7 +27,7 @@ record Situation(
         Progress progress) {
 
     /// @param pendingMs how long the oldest stable record has waited for its upload
-    /// @param completeMs see [CopyStatus]
+    /// @param completeMs see [UploadStatus]
     /// @param emptyEnd compaction has left no batch between the end of the copy and this offset
     record Progress(Goal goal, long pendingMs, long completeMs, long emptyEnd, Set<Flag> flags) {}
 

@@ -11,7 +11,7 @@ import io.chronik.metadata.tier.TiersImage;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.server.feature.ClusterContext;
-import io.chronik.tiers.copy.CopyStatus;
+import io.chronik.tiers.copy.UploadStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +93,7 @@ public record NodeStorageStatus(ClusterContext cluster, Optional<StorageParts> p
         PartitionProblems problems = partitionProblems();
         Map<TopicIdPartition, String> problemOf = problems.byPartition();
         SortedMap<String, SortedMap<Integer, LocalLog>> led = new TreeMap<>();
-        for (CopyStatus copy : problems.copies()) {
+        for (UploadStatus copy : problems.copies()) {
             TopicIdPartition id = copy.partition();
             if (onlyTopic.isPresent() && !onlyTopic.get().equals(id.topic())) continue;
             cluster.replicas()

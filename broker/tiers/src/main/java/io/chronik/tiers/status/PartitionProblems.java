@@ -1,7 +1,7 @@
 package io.chronik.tiers.status;
 
 import io.chronik.protocol.DurationText;
-import io.chronik.tiers.copy.CopyStatus;
+import io.chronik.tiers.copy.UploadStatus;
 import io.chronik.tiers.read.RemoteReads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// Decides which late uploads and failed reads of a node need an operator. Pure.
-record PartitionProblems(List<CopyStatus> copies, List<RemoteReads.Problem> reads, long nowMs) {
+record PartitionProblems(List<UploadStatus> copies, List<RemoteReads.Problem> reads, long nowMs) {
     /// A change of leader or controller can fail an attempt, and the next one succeeds.
     static final long FAILING_MS = 10_000;
     /// Uploads work, but do not keep up.
     static final long SLOW_MS = 300_000;
 
-    long lagMs(CopyStatus copy) {
+    long lagMs(UploadStatus copy) {
         return copy.dueSinceMs() < 0 ? 0 : Math.max(0, nowMs - copy.dueSinceMs());
     }
 
@@ -40,7 +40,7 @@ record PartitionProblems(List<CopyStatus> copies, List<RemoteReads.Problem> read
         List<String> findings = new ArrayList<>();
         late().max(Comparator.comparingLong(this::lagMs))
                 .ifPresent(worst -> findings.add("Uploads to the object store are late for "
-                        + named(worst.partition(), late().map(CopyStatus::partition))
+                        + named(worst.partition(), late().map(UploadStatus::partition))
                         + ", so their records stay on the local disks: " + lateness(worst)));
         unreadable(true, "An object is missing or damaged, so consumers get CORRUPT_MESSAGE from ")
                 .ifPresent(findings::add);
@@ -49,11 +49,11 @@ record PartitionProblems(List<CopyStatus> copies, List<RemoteReads.Problem> read
         return findings;
     }
 
-    private Stream<CopyStatus> late() {
+    private Stream<UploadStatus> late() {
         return copies.stream().filter(copy -> lagMs(copy) >= (copy.failure().isPresent() ? FAILING_MS : SLOW_MS));
     }
 
-    private String lateness(CopyStatus copy) {
+    private String lateness(UploadStatus copy) {
         return "an upload has been due for " + DurationText.text(Duration.ofMillis(lagMs(copy))) + ". "
                 + copy.failure()
                         .orElse("Check the bandwidth to the store, and remote.log.manager.copy.max.bytes.per.second.");

@@ -80,7 +80,7 @@ class BackupCopyTest extends CopyingNode {
         long emptyMs = nowMs();
         write(2 * PER_SEGMENT);
         time.advance(BACKUP_MS / 2);
-        CopyStatus waiting = status();
+        UploadStatus waiting = status();
 
         // When
         tick();

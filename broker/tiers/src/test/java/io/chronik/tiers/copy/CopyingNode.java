@@ -161,7 +161,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
         return partition().view().log();
     }
 
-    final CopyStatus status() {
+    final UploadStatus status() {
         return copier().status().getFirst();
     }
 

@@ -205,7 +205,7 @@ class UploadTest extends CopyingNode {
         store.fail(Kind.THROTTLED, call -> call.key().endsWith(suffix));
         time.advance(60_000);
         RemoteLog whileFailing = remote();
-        CopyStatus failing = status();
+        UploadStatus failing = status();
 
         // When
         store.heal();

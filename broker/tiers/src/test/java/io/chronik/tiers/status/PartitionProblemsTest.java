@@ -3,7 +3,7 @@ package io.chronik.tiers.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.tiers.copy.CopyStatus;
+import io.chronik.tiers.copy.UploadStatus;
 import io.chronik.tiers.read.RemoteReads.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ class PartitionProblemsTest {
     @Test
     void eachKindOfProblemIsOneFindingThatNamesItsWorstCase() {
         // Given
-        List<CopyStatus> copies = List.of(copy(0, 20_000, "throttled"), copy(1, 90_000, "denied"), copy(2, 0, null));
+        List<UploadStatus> copies = List.of(copy(0, 20_000, "throttled"), copy(1, 90_000, "denied"), copy(2, 0, null));
         List<Problem> reads = List.of(
                 new Problem(orders(1), "a", true, "a is gone"),
                 new Problem(orders(1), "b", true, "b is gone"),
@@ -51,9 +51,9 @@ class PartitionProblemsTest {
         return new TopicIdPartition(new Uuid(1, 1), partition, "orders");
     }
 
-    private static CopyStatus copy(int partition, long dueForMs, @Nullable String failure) {
+    private static UploadStatus copy(int partition, long dueForMs, @Nullable String failure) {
         long dueSinceMs = dueForMs < 0 ? -1 : NOW_MS - dueForMs;
-        return new CopyStatus(
+        return new UploadStatus(
                 orders(partition), 0, RemoteLog.Mode.TIERED, 0, -1, 1, -1, dueSinceMs, Optional.ofNullable(failure));
     }
 }

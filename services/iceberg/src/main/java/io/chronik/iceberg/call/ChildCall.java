@@ -2,7 +2,7 @@ package io.chronik.iceberg.call;
 
 import io.chronik.admin.scan.PartitionRange;
 import io.chronik.api.child.ChildProtocol;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.TableVersion;
 import io.chronik.objectstore.ObjectStore;
@@ -21,7 +21,7 @@ public sealed interface ChildCall {
     long jobId();
 
     /// @param roomBytes about how much its temporary files may take, apart from those that DuckDB spills
-    record Start(long jobId, ClusterAccess access, QueryLimits limits, long roomBytes, Job job) implements ChildCall {}
+    record Start(long jobId, ChildAccess access, QueryLimits limits, long roomBytes, Job job) implements ChildCall {}
 
     /// @param result of the last [NeedsStore]; empty if that has failed
     record Continue(long jobId, Optional<ObjectStore.Listing> result) implements ChildCall {}

@@ -3,7 +3,7 @@ package io.chronik.iceberg.child;
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.child.ChildServer;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.host.isolation.Causes;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.StoreCall;
@@ -25,7 +25,7 @@ public final class IcebergChild implements ChildServer.Handler<ChildCall, ChildC
     private final Map<Long, Conversation> jobs = new ConcurrentHashMap<>();
 
     // Guarded by this object's monitor.
-    private @Nullable ClusterAccess access;
+    private @Nullable ChildAccess access;
     private @Nullable TopicSource source;
 
     private IcebergChild(Path directory) {
@@ -63,7 +63,7 @@ public final class IcebergChild implements ChildServer.Handler<ChildCall, ChildC
     }
 
     /// A job that still uses the former keys fails, and is repeated.
-    private synchronized TopicSource source(ClusterAccess wanted) {
+    private synchronized TopicSource source(ChildAccess wanted) {
         if (source == null || !wanted.equals(access)) {
             if (source != null) source.close();
             access = wanted;

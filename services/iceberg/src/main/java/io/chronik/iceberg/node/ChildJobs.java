@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.api.ServiceCluster;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.memory.ProcessBudget;
 import io.chronik.host.lane.Interruptible;
@@ -79,7 +79,7 @@ final class ChildJobs {
                 process,
                 new ChildCall.Start(
                         jobId,
-                        ClusterAccess.of(cluster.client(), Impersonation.OF_NODE),
+                        ChildAccess.of(cluster.client(), Impersonation.OF_NODE),
                         processes.room().limit(process.limits(), MAX_DATABASES),
                         room.sizeBytes(),
                         job));

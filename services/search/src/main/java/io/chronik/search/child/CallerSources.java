@@ -1,7 +1,7 @@
 package io.chronik.search.child;
 
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.base.Cap;
 import java.util.LinkedHashMap;
 import java.util.function.Function;
@@ -24,15 +24,15 @@ final class CallerSources {
         }
     }
 
-    private final Function<ClusterAccess, TopicSource> connect;
-    private final LinkedHashMap<ClusterAccess, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final Function<ChildAccess, TopicSource> connect;
+    private final LinkedHashMap<ChildAccess, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
 
     /// @param connect must not block
-    CallerSources(Function<ClusterAccess, TopicSource> connect) {
+    CallerSources(Function<ChildAccess, TopicSource> connect) {
         this.connect = connect;
     }
 
-    <T> T using(ClusterAccess access, Function<TopicSource, T> action) {
+    <T> T using(ChildAccess access, Function<TopicSource, T> action) {
         Entry entry = acquire(access);
         try {
             return action.apply(entry.source);
@@ -45,7 +45,7 @@ final class CallerSources {
         closeIdle(entry -> ++entry.idleCalls > MAX_IDLE_CALLS);
     }
 
-    private synchronized Entry acquire(ClusterAccess access) {
+    private synchronized Entry acquire(ChildAccess access) {
         Entry entry = entries.computeIfAbsent(access, _ -> new Entry(connect.apply(access)));
         entry.users++;
         entry.idleCalls = 0;

@@ -2,7 +2,7 @@ package io.chronik.search.child;
 
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.api.child.ChildServer;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.api.history.LogFacts;
 import io.chronik.host.startup.CodecLibraries;
 import io.chronik.search.index.Indexes;
@@ -28,7 +28,7 @@ public final class SearchChild implements ChildServer.Handler<SearchCall, Search
     private final Indexes indexes;
     private final Searches searches;
     private final CallerSources callers = new CallerSources(access -> new ClusterSource(access.clientProperties()));
-    private @Nullable ClusterAccess ownAccess;
+    private @Nullable ChildAccess ownAccess;
     private @Nullable ClusterSource ownSource;
 
     private SearchChild(Path directory) {
@@ -86,7 +86,7 @@ public final class SearchChild implements ChildServer.Handler<SearchCall, Search
     }
 
     /// Connects without retries, so that one partition's failure does not hold up the others.
-    private static ClusterSource connect(ClusterAccess access) {
+    private static ClusterSource connect(ChildAccess access) {
         Map<String, Object> properties = access.clientProperties();
         properties.put("request.timeout.ms", INDEXING_TIMEOUT_MS);
         return new ClusterSource(properties, Duration.ZERO);

@@ -1,7 +1,7 @@
 package io.chronik.search.node;
 
 import io.chronik.api.ServiceCluster;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.base.Backoff;
 import io.chronik.host.isolation.Causes;
@@ -134,7 +134,7 @@ final class LocalIndexes implements AutoCloseable {
 
     private void assign(List<IndexSpec> specs) throws InterruptedException {
         var assignment = new SearchCall.Assign(
-                ClusterAccess.of(cluster.client(), Impersonation.OF_NODE),
+                ChildAccess.of(cluster.client(), Impersonation.OF_NODE),
                 settings.indexing(cluster.metadata().image()),
                 specs,
                 space.room());

@@ -3,7 +3,7 @@ package io.chronik.search.node;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientPermissions;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.http.protocol.Pause;
 import io.chronik.metadata.ClusterImage;
@@ -154,8 +154,8 @@ final class SearchDispatcher {
 
     /// Runs the request in this node's child.
     PeerReply execute(SearchPeerRequest.Execute request) {
-        ClusterAccess own = ClusterAccess.of(cluster.client(), Impersonation.OF_NODE);
-        ClusterAccess asClient = new ClusterAccess(own.host(), own.port(), request.clientId(), own.keys());
+        ChildAccess own = ChildAccess.of(cluster.client(), Impersonation.OF_NODE);
+        ChildAccess asClient = new ChildAccess(own.host(), own.port(), request.clientId(), own.keys());
         boolean readsAllSchemas = readsAllSchemas(request.clientId());
         SearchCall call = request.body()
                 .<SearchCall>map(body -> new SearchCall.Search(asClient, readsAllSchemas, request.topics(), body))

@@ -1,7 +1,7 @@
 package io.chronik.search.protocol;
 
 import io.chronik.api.child.ChildProtocol;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.search.message.SearchResponse;
 import java.util.List;
 import java.util.Optional;
@@ -14,13 +14,13 @@ public sealed interface SearchCall {
     /// [SearchResponse.Assigned]. It does not wait for indexing.
     ///
     /// @param access as the node itself
-    record Assign(ClusterAccess access, IndexingSettings settings, List<IndexSpec> indexes, DiskRoom room)
+    record Assign(ChildAccess access, IndexingSettings settings, List<IndexSpec> indexes, DiskRoom room)
             implements SearchCall {}
 
     /// @param access as the client, for reading the hits from the log
-    record Search(ClusterAccess access, boolean readsAllSchemas, List<String> topics, String body)
+    record Search(ChildAccess access, boolean readsAllSchemas, List<String> topics, String body)
             implements SearchCall {}
 
     /// @param access as the client, unless it may read all schemas
-    record Mapping(Optional<ClusterAccess> access, List<String> topics) implements SearchCall {}
+    record Mapping(Optional<ChildAccess> access, List<String> topics) implements SearchCall {}
 }

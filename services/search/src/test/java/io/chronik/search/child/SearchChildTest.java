@@ -9,7 +9,7 @@ import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.api.child.ChildGroup;
 import io.chronik.api.child.ChildLaunch;
 import io.chronik.api.child.ChildProcess;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.schemas.InvalidPayloadException;
@@ -63,7 +63,7 @@ class SearchChildTest {
             producer.beginTransaction();
             producer.send(record(0, "aborted".getBytes(StandardCharsets.UTF_8))).get();
             producer.abortTransaction();
-            var access = ClusterAccess.of(cluster.context(1).cluster().client(), Impersonation.OF_NODE);
+            var access = ChildAccess.of(cluster.context(1).cluster().client(), Impersonation.OF_NODE);
             var spec = new IndexSpec(
                     "t", source.find("t").orElseThrow().id(), false, "standard", List.of(), Optional.empty());
             var assign = new SearchCall.Assign(

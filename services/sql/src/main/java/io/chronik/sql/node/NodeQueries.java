@@ -5,7 +5,7 @@ import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.authorization.ResourcePermission;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.api.memory.ChildMemory;
 import io.chronik.api.memory.ProcessBudget;
 import io.chronik.host.config.NodeSettings;
@@ -170,7 +170,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
             List<String> topics = namedTopics(caller, text);
             reading.put(slot, topics);
             return new QueryCall.Start(
-                    ClusterAccess.of(cluster.client(), caller, clientId),
+                    ChildAccess.of(cluster.client(), caller, clientId),
                     submitted,
                     room.limit(limits, concurrency),
                     icebergTopics(topics));

@@ -1,7 +1,7 @@
 package io.chronik.sql.protocol;
 
 import io.chronik.api.child.ChildProtocol;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.sql.message.SqlPage;
 import java.time.Duration;
 import java.util.Set;
@@ -15,7 +15,7 @@ public sealed interface QueryCall {
     Duration WAIT = Duration.ofMillis(100);
 
     /// @param icebergTopics the ids of the topics for which the query asks for the files of an Iceberg table
-    record Start(ClusterAccess access, SubmittedQuery submitted, QueryLimits limits, Set<Uuid> icebergTopics)
+    record Start(ChildAccess access, SubmittedQuery submitted, QueryLimits limits, Set<Uuid> icebergTopics)
             implements QueryCall {}
 
     record Next() implements QueryCall {}

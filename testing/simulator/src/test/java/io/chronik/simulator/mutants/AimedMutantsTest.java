@@ -162,7 +162,7 @@ class AimedMutantsTest {
                         REPAIR,
                         "aGapBeforeTheLastBatchIsDoubtedUntilSomethingConfirmsIt"),
                 aimed(
-                        mutant("a repair keeps the leader epochs", "DamageRepair", "log.extent.onRepaired(done);", ""),
+                        mutant("a repair keeps the leader epochs", "DamageRepair", "extent.onRepaired(done);", ""),
                         REPAIR,
                         "aRepairRestoresTheFirstBatchOfAnEpochAndTheLastOfAProducer"),
                 aimed(

@@ -16,7 +16,7 @@ final class QueueMutants {
                     "run.firstOffset() > next"),
             mutant(
                     "a key is free before its record's end is stored",
-                    "partition/Lifecycle",
+                    "RecordLifecycle",
                     "new FinishedKey(journal.ticket(),",
                     "new FinishedKey(0,"),
             mutant(
@@ -26,12 +26,12 @@ final class QueueMutants {
                     "RecordScan.NO_KEY"),
             mutant(
                     "the delivery limit allows one more attempt",
-                    "partition/Lifecycle",
+                    "RecordLifecycle",
                     "if (run.deliveryCount() >= settings.deliveryCountLimit()) {",
                     "if (run.deliveryCount() > settings.deliveryCountLimit()) {"),
             mutant(
                     "a record is given up as soon as its last attempt begins",
-                    "partition/Lifecycle",
+                    "RecordLifecycle",
                     "totals.add(Outcome.DELIVERED, run.count());",
                     "if (run.deliveryCount() + 1 >= settings.deliveryCountLimit()) {"
                             + " giveUp(run.withDeliveryCount(run.deliveryCount() + 1), Cause.DELIVERY_LIMIT); return; }",

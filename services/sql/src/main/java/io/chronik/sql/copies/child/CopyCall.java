@@ -3,14 +3,14 @@ package io.chronik.sql.copies.child;
 import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.child.ChildProtocol;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 
 /// A request to the child: write the records of `range` to the file `path`.
 ///
 /// @param range if it is empty, the file has only the topic's current columns
 /// @param maxBytes the file ends after about this many bytes of the log
 public record CopyCall(
-        ClusterAccess access,
+        ChildAccess access,
         ScannedTopic topic,
         PartitionRange range,
         long maxBytes,

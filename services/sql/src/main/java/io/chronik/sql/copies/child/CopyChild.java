@@ -3,13 +3,13 @@ package io.chronik.sql.copies.child;
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.child.ChildServer;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /// The main class of the child process that writes copies.
 public final class CopyChild implements ChildServer.Handler<CopyCall, WrittenFile> {
-    private @Nullable ClusterAccess access;
+    private @Nullable ChildAccess access;
     private @Nullable TopicSource source;
     private @Nullable ParquetWriter writer;
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.api.ServiceCluster;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.memory.ChildMemory.Reservation;
 import io.chronik.api.memory.ProcessBudget.Child;
@@ -60,7 +60,7 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
             startedNs = System.nanoTime();
             child = process;
         }
-        var access = ClusterAccess.of(cluster.client(), Impersonation.OF_NODE);
+        var access = ChildAccess.of(cluster.client(), Impersonation.OF_NODE);
         try {
             return process.send(new CopyCall(access, topic, range, maxBytes, bytesPerSecond, path.toString()))
                     .get(TIMEOUT_SECONDS + (1L << 30) / bytesPerSecond, TimeUnit.SECONDS);

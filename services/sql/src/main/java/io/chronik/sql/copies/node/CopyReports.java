@@ -18,7 +18,7 @@ import org.apache.kafka.common.resource.ResourceType;
 final class CopyReports {
     private static final Permission DESCRIBE = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
 
-    record ParquetCopiesStatus(List<ParquetCopyStatus> topics) {}
+    record ParquetCopiesStatus(List<CopyStatus> topics) {}
 
     private CopyReports() {}
 
@@ -62,7 +62,7 @@ final class CopyReports {
                 "chronik_sql_parquet_failures", "Failed attempts to write, upload or delete Parquet copies.");
         var damaged = families.counter("chronik_sql_parquet_damaged_files", "Parquet copies found damaged or missing.");
         if (copies.isEmpty()) return;
-        for (ParquetCopyStatus status : copies.get().lastStatus()) {
+        for (CopyStatus status : copies.get().lastStatus()) {
             files.add(status.files(), status.topic());
             bytes.add(status.bytes(), status.topic());
             lag.add(status.lagOffsets(), status.topic());

@@ -118,7 +118,7 @@ final class NodeCopies implements AutoCloseable {
     }
 
     /// Asks the leaders, so that it includes all records that were acknowledged before the call.
-    ParquetCopyStatus status(TopicImage topic) {
+    CopyStatus status(TopicImage topic) {
         Map<Integer, LeaderLog> logs =
                 context.leadership().logs(topic.id(), source(topic).partitions());
         TopicCopier copier = copiers.get(topic.id());
@@ -126,15 +126,15 @@ final class NodeCopies implements AutoCloseable {
         long lag = logs.values().stream()
                 .mapToLong(log -> CopyPlanner.lag(List.of(), log))
                 .sum();
-        return new ParquetCopyStatus(topic.name(), false, 0, 0, lag, 0, List.of(), 0);
+        return new CopyStatus(topic.name(), false, 0, 0, lag, 0, List.of(), 0);
     }
 
     /// The status as of each topic's last round.
-    List<ParquetCopyStatus> lastStatus() {
+    List<CopyStatus> lastStatus() {
         return copiers.values().stream()
                 .map(copier ->
                         copier.status(copier.lastLogs(), copier.lastLogs().size()))
-                .sorted(Comparator.comparing(ParquetCopyStatus::topic))
+                .sorted(Comparator.comparing(CopyStatus::topic))
                 .toList();
     }
 

@@ -144,7 +144,7 @@ final class TopicCopier {
         return lastLogs;
     }
 
-    ParquetCopyStatus status(Map<Integer, LeaderLog> logs, int partitionCount) {
+    CopyStatus status(Map<Integer, LeaderLog> logs, int partitionCount) {
         long lag = 0;
         long bucketLag = 0;
         long evictedOffsets = 0;
@@ -168,7 +168,7 @@ final class TopicCopier {
                     .isEmpty();
         }
         List<CopyFile> all = files.all();
-        return new ParquetCopyStatus(
+        return new CopyStatus(
                 topic.name(),
                 isSettled,
                 all.size(),

@@ -3,7 +3,7 @@ package io.chronik.sql.copies.query;
 import io.chronik.admin.scan.PartitionRange;
 import io.chronik.admin.scan.ScannedTopic;
 import io.chronik.admin.storage.StorageStatus.Use;
-import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.child.ChildAccess;
 import io.chronik.api.history.LogFacts;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.extension.Extension;
@@ -60,7 +60,7 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
     ///
     /// @param sqlDirectory the node's `sql/`
     /// @param icebergTopics the ids of the query's topics that have an Iceberg table
-    public QueryCopies(Path sqlDirectory, ClusterAccess access, Set<Uuid> icebergTopics) {
+    public QueryCopies(Path sqlDirectory, ChildAccess access, Set<Uuid> icebergTopics) {
         this(
                 sqlDirectory,
                 Path.of(System.getProperty("java.io.tmpdir")),
@@ -184,7 +184,7 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
         }
     }
 
-    private static <Q, A> A send(ClusterAccess access, Extension<Q, A> extension, Q request) {
+    private static <Q, A> A send(ChildAccess access, Extension<Q, A> extension, Q request) {
         try (var client = new ExtensionClient(access.clientProperties(), TIMEOUT_MS)) {
             return client.send(extension, request);
         }

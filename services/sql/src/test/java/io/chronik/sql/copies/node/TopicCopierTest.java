@@ -406,7 +406,7 @@ class TopicCopierTest {
         }
     }
 
-    private ParquetCopyStatus status(int node) {
+    private CopyStatus status(int node) {
         return nodes[node].status(Map.of(0, log.state()), 1);
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 /// @param uploadLagOffsets committed offsets of the partitions that the node leads that are not in the object store
 /// @param problems why the last attempts have failed
 /// @param evictedOffsets committed offsets for which the cache has no room
-record ParquetCopyStatus(
+record CopyStatus(
         String topic,
         boolean caughtUp,
         long files,

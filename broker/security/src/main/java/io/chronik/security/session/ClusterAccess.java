@@ -21,7 +21,7 @@ import org.apache.kafka.common.utils.Utils;
 /// @param endpoints those of the listener that the user most likely reaches come first
 /// @param authorities the cluster's own CA certificates in PEM format, or empty
 /// @param postgresPort this node's, if it has one
-record LoginEndpoints(String id, List<SaslEndpoint> endpoints, String authorities, Optional<Integer> postgresPort) {
+record ClusterAccess(String id, List<SaslEndpoint> endpoints, String authorities, Optional<Integer> postgresPort) {
     /// SCRAM comes first, because it never reveals the secret.
     private static final List<String> PREFERRED = List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN", "OAUTHBEARER");
 
@@ -29,7 +29,7 @@ record LoginEndpoints(String id, List<SaslEndpoint> endpoints, String authoritie
     record SaslEndpoint(
             int node, String listener, String address, String protocol, String mechanism, boolean clusterCa) {}
 
-    static LoginEndpoints of(ServingContext node, Client client) {
+    static ClusterAccess of(ServingContext node, Client client) {
         Map<String, String> shared = node.image().configOf(ClusterImage.ALL_NODES);
         boolean isSecured = !SecurityMode.of(shared).equals(SecurityMode.OFF);
         List<SaslEndpoint> endpoints = node.config().listeners().clients().stream()
@@ -40,7 +40,7 @@ record LoginEndpoints(String id, List<SaslEndpoint> endpoints, String authoritie
                                 CommandTarget.distance(Utils.getHost(each.address), CommandTarget.hostName(client)))
                         .thenComparing(each -> !each.protocol.equals("SASL_SSL")))
                 .toList();
-        return new LoginEndpoints(
+        return new ClusterAccess(
                 node.cluster().metadata().clusterId(),
                 endpoints,
                 shared.getOrDefault("chronik.tls.authorities", ""),

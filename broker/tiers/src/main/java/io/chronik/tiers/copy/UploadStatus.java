@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /// @param pendingSinceMs when this leader first saw the oldest stable record that is not in the copy
 /// @param dueSinceMs since when an upload has been due without one being committed
 /// @param failure of the last attempt, until one succeeds
-public record CopyStatus(
+public record UploadStatus(
         TopicIdPartition partition,
         int leaderEpoch,
         RemoteLog.Mode mode,
@@ -24,8 +24,8 @@ public record CopyStatus(
         long dueSinceMs,
         Optional<String> failure) {
 
-    CopyStatus withCompleteMs(long changed) {
-        return new CopyStatus(
+    UploadStatus withCompleteMs(long changed) {
+        return new UploadStatus(
                 partition, leaderEpoch, mode, endOffset, changed, pendingBytes, pendingSinceMs, dueSinceMs, failure);
     }
 }

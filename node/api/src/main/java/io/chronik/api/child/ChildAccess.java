@@ -24,7 +24,7 @@ import java.util.Optional;
 ///
 /// @param clientId an encoded [Impersonation]
 /// @param keys present if nodes require TLS of each other
-public record ClusterAccess(String host, int port, String clientId, Optional<Keys> keys) {
+public record ChildAccess(String host, int port, String clientId, Optional<Keys> keys) {
     /// All in Base64: the key as PKCS #8, and the certificates as DER.
     public record Keys(String algorithm, String privateKey, List<String> chain, List<String> authorities) {
         @Override
@@ -34,15 +34,15 @@ public record ClusterAccess(String host, int port, String clientId, Optional<Key
     }
 
     /// @param clientId the client id that quotas and the audit log see
-    public static ClusterAccess of(InternalClient client, Caller caller, String clientId) {
+    public static ChildAccess of(InternalClient client, Caller caller, String clientId) {
         return of(client, new Impersonation(caller.principal(), caller.address(), clientId));
     }
 
-    public static ClusterAccess of(InternalClient client, Impersonation impersonation) {
+    public static ChildAccess of(InternalClient client, Impersonation impersonation) {
         Optional<Keys> keys = client.tls().mode() == Encryption.Mode.REQUIRED
                 ? Optional.of(encode(client.tls().keys()))
                 : Optional.empty();
-        return new ClusterAccess(client.own().host(), client.own().port(), impersonation.clientId(), keys);
+        return new ChildAccess(client.own().host(), client.own().port(), impersonation.clientId(), keys);
     }
 
     /// The properties of an admin client, a consumer or a `ClusterSource`.
@@ -63,8 +63,8 @@ public record ClusterAccess(String host, int port, String clientId, Optional<Key
         return new Keys(
                 keys.key().getAlgorithm(),
                 Base64.getEncoder().encodeToString(keys.key().getEncoded()),
-                keys.chain().stream().map(ClusterAccess::encode).toList(),
-                keys.authorities().stream().map(ClusterAccess::encode).toList());
+                keys.chain().stream().map(ChildAccess::encode).toList(),
+                keys.authorities().stream().map(ChildAccess::encode).toList());
     }
 
     private static String encode(X509Certificate certificate) {
