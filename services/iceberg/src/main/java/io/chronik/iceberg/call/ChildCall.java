@@ -1,8 +1,8 @@
 package io.chronik.iceberg.call;
 
 import io.chronik.admin.scan.PartitionRange;
-import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ChildAccess;
+import io.chronik.api.child.ChildProtocol;
 import io.chronik.iceberg.state.RowDecoding;
 import io.chronik.iceberg.state.TableVersion;
 import io.chronik.objectstore.ObjectStore;

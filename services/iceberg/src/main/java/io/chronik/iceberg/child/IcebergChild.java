@@ -2,8 +2,8 @@ package io.chronik.iceberg.child;
 
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.api.child.ChildServer;
 import io.chronik.api.child.ChildAccess;
+import io.chronik.api.child.ChildServer;
 import io.chronik.host.isolation.Causes;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.StoreCall;

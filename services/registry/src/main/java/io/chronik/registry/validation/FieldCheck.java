@@ -81,7 +81,7 @@ final class FieldCheck {
         this.noSchemaId = new Violation(
                 FailureReason.NO_SCHEMA_ID,
                 () -> "The " + required.part + " has no schema id, neither as a prefix nor in a header. Produce it"
-                        + " with a schema registry serializer.");
+                        + " with a schema registry serializer, or `chronik produce --schema`.");
     }
 
     /// Returns null if `field` is valid. `header` is the record's schema id header for it.

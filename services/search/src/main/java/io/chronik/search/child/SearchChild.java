@@ -1,8 +1,8 @@
 package io.chronik.search.child;
 
 import io.chronik.admin.scan.ClusterSource;
-import io.chronik.api.child.ChildServer;
 import io.chronik.api.child.ChildAccess;
+import io.chronik.api.child.ChildServer;
 import io.chronik.api.history.LogFacts;
 import io.chronik.host.startup.CodecLibraries;
 import io.chronik.search.index.Indexes;

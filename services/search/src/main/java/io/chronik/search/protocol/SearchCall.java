@@ -1,7 +1,7 @@
 package io.chronik.search.protocol;
 
-import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ChildAccess;
+import io.chronik.api.child.ChildProtocol;
 import io.chronik.search.message.SearchResponse;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.chronik.sql.protocol;
 
-import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ChildAccess;
+import io.chronik.api.child.ChildProtocol;
 import io.chronik.sql.message.SqlPage;
 import java.time.Duration;
 import java.util.Set;

@@ -56,7 +56,6 @@ class BalancingTest extends ClusterTestBase {
         produced.assertAllThere(cluster);
         try (ManualPage page = ManualPage.of("operations/balancing.md", directory)) {
             page.environment("CHRONIK_BOOTSTRAP", cluster.bootstrap()).replace("orders", topic);
-            page.exempt("chronik start", "ClusterPagesTest runs it");
             assertThat(page.runAsShown("--status").out()).contains("MOVED       9 partitions");
             rebalanceByHand(page, topic);
             changeReplicationFactors(page, topic);

@@ -257,13 +257,7 @@ class DrillTest {
                 .replace("10.0.0.1", Node.HOST)
                 .replace(
                         "1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093",
-                        "1@%s --data-dir %s --listen %s --http %s%s"
-                                .formatted(
-                                        lost.internalAddress(),
-                                        lost.dataDir(),
-                                        lost.bootstrap(),
-                                        lost.httpAddress(),
-                                        config));
+                        "1@%s --http %s%s".formatted(lost.internalAddress(), lost.httpAddress(), config));
         page.run("chronik security admit");
         Service restored = page.start("chronik start");
         resources.push(restored::stop);

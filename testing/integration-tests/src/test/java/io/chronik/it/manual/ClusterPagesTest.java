@@ -100,7 +100,7 @@ class ClusterPagesTest {
     }
 
     private void replaceAMachine() {
-        nodes.put(4, Machines.ready(machines.start(cluster, 4, "--join")));
+        nodes.put(4, Machines.ready(machines.start(as(cluster, 4, 4), 4, "--join")));
         await().untilAsserted(() -> cluster.run("add-voter"));
 
         Service command = cluster.start("node decommission");
@@ -108,12 +108,8 @@ class ClusterPagesTest {
         node(3).stop();
         await().untilAsserted(() -> assertThat(command.output()).contains("node 3 removed"));
 
-        // A dead node, which the other pages' commands have added
-        ManualPage balancing = machines.open("operations/balancing.md").replace("node1", machines.address(1));
-        Machines.ready(machines.start(balancing.replace("--node-id 4", "--node-id 5"), 5, "--join"));
-        ManualPage recovery = machines.open("operations/disaster-recovery.md")
-                .replace("--node-id 4", "--node-id 6")
-                .replace("/var/lib/chronik", machines.dataDir(6).toString());
+        nodes.put(5, Machines.ready(machines.start(as(cluster, 4, 5), 5, "--join")));
+        ManualPage recovery = as(machines.open("operations/disaster-recovery.md"), 4, 6);
         Machines.ready(machines.start(recovery, 6, "--join")).kill();
         assertThat(replace.replace("decommission 3", "decommission 6")
                         .run("decommission")
@@ -125,9 +121,15 @@ class ClusterPagesTest {
     }
 
     private void start(int id) {
-        cluster.replace("--node-id 1", "--node-id " + id)
-                .replace("--listen 10.0.0.1", "--listen " + machines.address(id));
-        nodes.put(id, machines.start(cluster, id, "--cluster"));
+        nodes.put(id, machines.start(as(cluster, 1, id), id, "--cluster"));
+    }
+
+    /// Makes the page's command for the node `shown` start the node `id`.
+    private ManualPage as(ManualPage page, int shown, int id) {
+        for (String flag : List.of("--listen ", "--internal ", "--http "))
+            page.replace(flag + "10.0.0." + shown, flag + machines.address(id));
+        return page.replace("--node-id " + shown, "--node-id " + id)
+                .replace("/var/lib/chronik", machines.dataDir(id).toString());
     }
 
     private Service node(int id) {

@@ -38,7 +38,7 @@ public final class Obstacles {
                 .min(Comparator.comparingInt(NodeImage::id))
                 .map(node -> "node " + node.id() + " is not active; "
                         + (node.fenced()
-                                ? "start it, or run `chronik node remove " + node.id() + "`"
+                                ? "start it, or if it is lost, run `chronik node decommission " + node.id() + "`"
                                 : "it is stopping, or has handed over its partitions and needs a repair"));
     }
 

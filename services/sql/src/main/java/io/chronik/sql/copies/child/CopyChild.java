@@ -2,8 +2,8 @@ package io.chronik.sql.copies.child;
 
 import io.chronik.admin.scan.ClusterSource;
 import io.chronik.admin.scan.TopicSource;
-import io.chronik.api.child.ChildServer;
 import io.chronik.api.child.ChildAccess;
+import io.chronik.api.child.ChildServer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
