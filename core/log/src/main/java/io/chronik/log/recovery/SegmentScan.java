@@ -194,25 +194,11 @@ final class SegmentScan {
         return null;
     }
 
-    /// A record's value can hold valid batches, so a search leaves out the invalid batches at `from` whose ends are
-    /// known.
+    /// A record's value can hold valid batches, so a search leaves out the invalid batch at `from` if its end is known.
     private int searchStart(int from, long minOffset) throws IOException {
-        int start = knownEnd(from, expectedOffset, minOffset);
-        long offset = minOffset;
-        for (int i = 0; i < MAX_FOLLOWED_HEADERS && !scanner.batchAt(start); i++) {
-            if (scanner.claimedEnd(start, offset) < 0) break;
-            long nextOffset = scanner.nextOffset();
-            start = knownEnd(start, offset, nextOffset);
-            offset = nextOffset;
-        }
-        return start;
-    }
-
-    /// The end of the invalid batch at `from`, which should have `baseOffset`, or `from + 1` if nothing confirms it.
-    private int knownEnd(int from, long baseOffset, long minOffset) throws IOException {
-        int summed = scanner.endByChecksum(from, baseOffset);
+        int summed = scanner.endByChecksum(from, expectedOffset);
         if (summed >= 0) return summed;
-        long claimed = scanner.claimedEnd(from, baseOffset);
+        long claimed = scanner.claimedEnd(from, expectedOffset);
         if (claimed < 0) return from + 1;
         int inside = findAfter(from, minOffset);
         if (inside >= 0 && inside < claimed && refutesLength(from, claimed, inside, minOffset)) return inside;
@@ -231,7 +217,20 @@ final class SegmentScan {
         if (end >= claimed) return true;
         // A value is followed by at least the count of its record's headers.
         if (claimed - end < BatchHeader.SIZE) return false;
-        return isNext || (isNear && scanner.zerosEnd(end, scanner.end()) == scanner.end());
+        boolean isLikely = isNext || (isNear && scanner.zerosEnd(end, scanner.end()) == scanner.end());
+        return isLikely && !continuesLowerOffsets(from, inside, minOffset);
+    }
+
+    /// Whether valid batches behind `from` lead up to the one at `inside`, and to its offset. They have offsets that the
+    /// log has passed, so all of them are a value.
+    private boolean continuesLowerOffsets(int from, int inside, long minOffset) throws IOException {
+        long lowestOffset = Math.max(0, minOffset - Integer.MAX_VALUE);
+        for (int at = from; (at = scanner.findBatch(at + 1, inside, lowestOffset)) >= 0; ) {
+            long nextOffset = scanner.nextOffset();
+            if (at + scanner.sizeBytes() == inside) return scanner.headerAt(inside) && scanner.baseOffset() == nextOffset;
+            at += scanner.sizeBytes() - 1;
+        }
+        return false;
     }
 
     /// Follows the headers from `from`, up to a valid batch that has the base offset which their lengths add up to.

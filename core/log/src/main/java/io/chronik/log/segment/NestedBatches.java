@@ -1,17 +1,18 @@
 package io.chronik.log.segment;
 
 import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.disk.Disk;
 import java.io.IOException;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Recognizes valid batches that are the value of a record, when a search behind a destroyed header finds them. They
 /// do not lead to the log's later batches: they overlap their offsets, or end too close to them for a damaged batch to
-/// fit in between. Not thread-safe.
+/// fit in between. A mistake would hide intact records, so in doubt the batches are the log's. Not thread-safe.
 public final class NestedBatches {
-    /// Adjacent batches in [from, to). `lowOffset` and `highOffset` are base offsets at its two ends, chosen so that a
-    /// single corrupt one cannot widen the run.
-    private record Run(int from, int to, long lowOffset, long highOffset, boolean endsIntact, boolean isKnown) {}
+    /// The adjacent batches in [from, to). Those from `steadyFrom` on have consecutive offsets, in [baseOffset,
+    /// nextOffset), and the last one begins at `last`.
+    private record Run(int from, int steadyFrom, int last, int to, long baseOffset, long nextOffset, boolean isKnown) {}
 
     private final BatchScanner scanner;
     private final IntPredicate isIndexed;
@@ -32,11 +33,17 @@ public final class NestedBatches {
     /// at least `minOffset`. It moves the scanner.
     public int endOfValue(int position, int limit, long minOffset) throws IOException {
         Run found = runAt(position, limit);
-        Run later = found.isKnown ? null : ownRunFrom(found.to, limit, minOffset);
+        Run later = mayBeValue(found) ? ownRunFrom(found.to, limit, minOffset) : null;
         if (later == null) return -1;
-        boolean overlaps = later.lowOffset <= found.highOffset;
-        boolean leavesNoRoom = found.endsIntact && later.from - found.to < BatchHeader.SIZE;
-        return overlaps || leavesNoRoom ? found.to : -1;
+        return later.baseOffset < found.nextOffset || later.from - found.to < BatchHeader.SIZE ? found.to : -1;
+    }
+
+    /// The log's own batches mostly end with a damaged one that still has its base offset. The callers have other
+    /// checks for a run of up to a page.
+    private boolean mayBeValue(Run run) throws IOException {
+        if (run.isKnown || run.steadyFrom > run.from || run.to - run.from <= Disk.PAGE_BYTES) return false;
+        if (scanner.end() - run.to < BatchHeader.SIZE || !scanner.batchAt(run.last)) return false;
+        return scanner.bytes(run.to, run.to + Long.BYTES).getLong(0) != run.nextOffset;
     }
 
     private @Nullable Run ownRunFrom(int from, int limit, long minOffset) throws IOException {
@@ -52,29 +59,30 @@ public final class NestedBatches {
         return own;
     }
 
-    /// A misplaced block can be the last data too, but it is short, and ends inside a batch.
+    /// Two batches must confirm each other's offsets. A single zero behind them is the end of a record.
     private boolean endsLog(Run run, int limit) throws IOException {
-        boolean isLong = run.to - run.from > BatchVerifier.RUN_BYTES;
-        if (scanner.zerosEnd(run.to, limit) == limit) return run.endsIntact || isLong;
-        return isLong && scanner.isCutShort(run.to);
+        if (run.steadyFrom == run.last || !scanner.batchAt(run.last)) return false;
+        return run.to == limit || (limit - run.to >= BatchHeader.SIZE && scanner.zerosEnd(run.to, limit) == limit);
     }
 
     /// Follows the headers from the valid batch at `from`, up to the first that is indexed.
     private Run runAt(int from, int limit) throws IOException {
-        int to = from;
+        int steadyFrom = from;
         int last = from;
-        long lowOffset = 0;
-        long highOffset = 0;
-        long lastOffset = Long.MAX_VALUE;
+        int to = from;
+        long baseOffset = -1;
+        long nextOffset = -1;
         boolean isKnown = false;
-        for (int count = 0; !isKnown && to < limit && scanner.headerAt(to); count++) {
-            if (count < 2) lowOffset = Math.max(lowOffset, scanner.baseOffset());
-            highOffset = Math.min(lastOffset, scanner.baseOffset());
-            lastOffset = scanner.baseOffset();
+        while (!isKnown && to < limit && scanner.headerAt(to)) {
+            if (scanner.baseOffset() != nextOffset) {
+                steadyFrom = to;
+                baseOffset = scanner.baseOffset();
+            }
+            nextOffset = scanner.nextOffset();
             isKnown = isIndexed.test(to);
             last = to;
             to += scanner.sizeBytes();
         }
-        return new Run(from, Math.min(to, limit), lowOffset, highOffset, scanner.batchAt(last), isKnown);
+        return new Run(from, steadyFrom, last, Math.min(to, limit), baseOffset, nextOffset, isKnown);
     }
 }

@@ -991,23 +991,60 @@ class SegmentRepairTest {
     }
 
     @Test
-    void theBatchesInTheValueOfATornBatchBehindAFlippedOneAreNoPartOfTheLog() throws IOException {
+    void theBatchesInTheValueOfATornBatchAreNoPartOfTheLogThoughOneHasItsNextOffset() throws IOException {
         // Given
         Replica own = new Replica(TestSettings.segmentBytes(100_000));
-        for (int i = 0; i < 2; i++) own.append(batch(i));
+        own.append(repeated(1_019));
         own.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(NOW_MS, foreignBatches(100, 5))));
         TestLogs.sync(own.log);
-        own.flip(2, 70, 1);
-        try (var file = own.disk.open(own.logs.segment(0), false)) {
-            file.truncate(file.size() - 500);
-            file.sync();
-        }
+        byte[] bytes = own.disk.content(own.logs.segment(0));
+        own.disk.replace(own.logs.segment(0), Arrays.copyOf(bytes, bytes.length - 500));
 
         // When
         own.restart();
 
         // Then
-        assertThat(own.log.view().endOffset()).isEqualTo(2);
+        assertThat(own.log.view().endOffset()).isEqualTo(1_019);
+    }
+
+    /// What follows a long run of intact batches, near the end of 200.
+    enum LaterFault {
+        A_LOWERED_LAST_OFFSET,
+        A_COPY_OF_EARLIER_BATCHES,
+        A_COPY_OF_LATER_BATCHES;
+
+        void apply(byte[] bytes, int sizeBytes) {
+            int destroyed = this == A_LOWERED_LAST_OFFSET ? 198 : 150;
+            Arrays.fill(bytes, destroyed * sizeBytes, (destroyed + 1) * sizeBytes, (byte) 0x55);
+            switch (this) {
+                case A_LOWERED_LAST_OFFSET -> bytes[199 * sizeBytes + 6] = 0;
+                case A_COPY_OF_EARLIER_BATCHES ->
+                    System.arraycopy(bytes, 50 * sizeBytes, bytes, 151 * sizeBytes, 4 * sizeBytes);
+                case A_COPY_OF_LATER_BATCHES ->
+                    System.arraycopy(bytes, 180 * sizeBytes, bytes, 146 * sizeBytes, 4 * sizeBytes);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void batchesBetweenTwoDestroyedHeadersAreNotTakenForAValue(LaterFault fault) throws IOException {
+        // Given
+        Replica own = new Replica(TestSettings.segmentBytes(100_000));
+        for (int i = 0; i < 200; i++) own.append(batch(i));
+        TestLogs.sync(own.log);
+        int sizeBytes = batch(0).sizeInBytes();
+        byte[] bytes = own.disk.content(own.logs.segment(0));
+        Arrays.fill(bytes, 5 * sizeBytes, 6 * sizeBytes, (byte) 0x55);
+        fault.apply(bytes, sizeBytes);
+        own.disk.replace(own.logs.segment(0), bytes);
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().endOffset()).isGreaterThan(300);
+        assertThat(own.log.view().damage()).noneMatch(range -> range.contains(12) || range.contains(280));
     }
 
     @ParameterizedTest
