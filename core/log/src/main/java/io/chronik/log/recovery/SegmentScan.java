@@ -221,13 +221,15 @@ final class SegmentScan {
         return isLikely && !continuesLowerOffsets(from, inside, minOffset);
     }
 
-    /// Whether valid batches behind `from` lead up to the one at `inside`, and to its offset. They have offsets that the
+    /// Whether valid batches behind `from` lead up to the one at `inside`, and to its offset. They have offsets that
+    /// the
     /// log has passed, so all of them are a value.
     private boolean continuesLowerOffsets(int from, int inside, long minOffset) throws IOException {
         long lowestOffset = Math.max(0, minOffset - Integer.MAX_VALUE);
         for (int at = from; (at = scanner.findBatch(at + 1, inside, lowestOffset)) >= 0; ) {
             long nextOffset = scanner.nextOffset();
-            if (at + scanner.sizeBytes() == inside) return scanner.headerAt(inside) && scanner.baseOffset() == nextOffset;
+            if (at + scanner.sizeBytes() == inside)
+                return scanner.headerAt(inside) && scanner.baseOffset() == nextOffset;
             at += scanner.sizeBytes() - 1;
         }
         return false;

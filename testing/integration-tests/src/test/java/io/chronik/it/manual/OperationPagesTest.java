@@ -118,7 +118,9 @@ class OperationPagesTest {
         Path segment = firstSegment();
         ManualPage troubleshooting = open("troubleshooting.md")
                 .replace("DATA-DIR", node.dataDir().toString())
-                .replace("TOPIC-ID-0", segment.getParent().getFileName().toString());
+                .replace(
+                        "TOPIC-ID-0",
+                        segment.getName(segment.getNameCount() - 2).toString());
         assertThat(troubleshooting.run("dump").out()).contains("orders", "record 1519.");
         Files.writeString(segment, Files.readString(segment, ISO_8859_1).replace("1505.", "XXXX."), ISO_8859_1);
         node.start();
