@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.chronik.harness.Deadline;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -117,7 +118,10 @@ class TaskPagesTest {
         try (NodeProcess other = NodeProcess.in(directory.resolve("other")).start();
                 ManualPage page = ManualPage.of("apply.md", directory)) {
             Files.copy(directory.resolve("chronik-security/admin.properties"), directory.resolve("old.properties"));
-            Files.writeString(directory.resolve("new.properties"), "bootstrap.servers=" + other.bootstrap());
+            Path security = directory.resolve("other-security");
+            Cli.run(other, "security", "init", "--directory", security.toString())
+                    .expectSuccess();
+            Files.copy(security.resolve("admin.properties"), directory.resolve("new.properties"));
             page.run("old.properties");
             assertThat(directory.resolve("passwords")).isNotEmptyDirectory();
         }
