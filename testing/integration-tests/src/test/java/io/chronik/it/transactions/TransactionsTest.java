@@ -174,6 +174,7 @@ class TransactionsTest {
                 KafkaProducer<String, String> other = Clients.producer(cluster)) {
             sendToAll(lazy, topic, "left open");
             sendToAll(other, topic, "behind it");
+            assertThat(Visible.values(cluster, topic, READ_COMMITTED)).isEmpty();
 
             // When
             awaitCommitted(topic, List.of("behind it"));
