@@ -222,8 +222,7 @@ final class SegmentScan {
     }
 
     /// Whether valid batches behind `from` lead up to the one at `inside`, and to its offset. They have offsets that
-    /// the
-    /// log has passed, so all of them are a value.
+    /// the log has passed, so all of them are a value.
     private boolean continuesLowerOffsets(int from, int inside, long minOffset) throws IOException {
         long lowestOffset = Math.max(0, minOffset - Integer.MAX_VALUE);
         for (int at = from; (at = scanner.findBatch(at + 1, inside, lowestOffset)) >= 0; ) {

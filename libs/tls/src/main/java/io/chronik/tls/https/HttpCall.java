@@ -67,7 +67,7 @@ public final class HttpCall {
         } catch (ExecutionException e) {
             throw switch (requireNonNullElse(e.getCause(), e)) {
                 case SSLException tls -> new SSLException("TLS failed: " + tls.getMessage(), e);
-                case ConnectException _ -> new ConnectException("cannot connect");
+                case ConnectException _ -> (IOException) new ConnectException("cannot connect").initCause(e);
                 case Throwable other -> new IOException(requireNonNullElse(other.getMessage(), other.toString()), e);
             };
         } catch (InterruptedException _) {
